@@ -161,13 +161,13 @@ if(TEKIL_UI)
   tekil_tests(ui db tekil_test_ui)
   tekil_tests(ui shell tekil_test_ui)
   tekil_tests(ui payments tekil_test_ui)
-  tekil_tests(ui actions tekil_test_ui PAGES unknown approvals payments)
-  tekil_tests(ui recovery tekil_test_ui PAGES unknown approvals payments handover)
-  tekil_tests(ui reconciliation tekil_test_ui ZLIB::ZLIB PAGES approvals reconciliation payments disputes)
+  tekil_tests(ui actions tekil_test_ui PAGES unknown approvals payments record)
+  tekil_tests(ui inbox tekil_test_ui PAGES inbox unknown approvals payments handover record reconciliation)
+  tekil_tests(ui reconciliation tekil_test_ui ZLIB::ZLIB PAGES approvals reconciliation payments disputes record)
   add_dependencies(test_ui_reconciliation tekild) # column mapping is tested with the real reader
-  tekil_tests(ui overview tekil_test_ui PAGES overview unknown approvals reconciliation payments reports)
-  tekil_tests(ui ledger tekil_test_ui PAGES payments accounts customers)
-  tekil_tests(ui messages tekil_test_ui PAGES payments messages)
+  tekil_tests(ui overview tekil_test_ui PAGES overview unknown approvals reconciliation payments reports record)
+  tekil_tests(ui ledger tekil_test_ui PAGES payments accounts customers record)
+  tekil_tests(ui messages tekil_test_ui PAGES payments messages record)
   tekil_tests(ui reports tekil_test_ui)
   add_dependencies(test_ui_reports tekild) # it verifies the signed export
   tekil_tests(ui setup tekil_test_ui PAGES approvals setup)
@@ -187,7 +187,7 @@ set(cost 1000)
 foreach(name system.payments db.reconciliation.1 system.workspace ui.pages.1 system.metrics db.reconciliation.2 system.providers
     ui.pages.2 system.server db.payments system.reconciliation ui.pages.3 system.restore ui.overview system.crash db.books
     system.people ui.shell system.amqp ui.reconciliation system.messages ui.reports db.outgoing ui.actions system.marketplace
-    ui.payments system.cache db.people ui.walk ui.db ui.setup ui.recovery system.audit db.db db.ledger ui.ledger system.refunds
+    ui.payments system.cache db.people ui.walk ui.db ui.setup ui.inbox system.audit db.db db.ledger ui.ledger system.refunds
     model.payment system.bench db.storage system.weather unit.http db.stages db.metrics ui.first_run ui.engine db.audit)
   math(EXPR cost "${cost} - 1")
   if(TEST ${name})

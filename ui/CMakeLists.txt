@@ -18,13 +18,13 @@ target_link_libraries(tekil_ui_charts PRIVATE Qt6::Charts)
 
 # The pages. None links another; tests/lint/layers.py checks that.
 tekil_room(tekil_ui_overview ui/overview tekil_ui_records tekil_ui_charts)
-tekil_room(tekil_ui_recovery ui/recovery tekil_ui_records)
+tekil_room(tekil_ui_inbox ui/inbox tekil_ui_records)
 tekil_room(tekil_ui_actions ui/actions tekil_ui_records)
 tekil_room(tekil_ui_reconciliation ui/reconciliation tekil_ui_records)
 tekil_room(tekil_ui_payments ui/payments tekil_ui_records)
 tekil_room(tekil_ui_ledger ui/ledger tekil_ui_records tekil_ui_charts)
-tekil_room(tekil_ui_disputes ui/disputes tekil_ui_records)
-tekil_room(tekil_ui_transfers ui/transfers tekil_ui_records)
+tekil_room(tekil_ui_record ui/record tekil_ui_records)
+tekil_room(tekil_ui_transactions ui/transactions tekil_ui_records)
 tekil_room(tekil_ui_messages ui/messages tekil_ui_records)
 tekil_room(tekil_ui_customers ui/customers tekil_ui_records)
 tekil_room(tekil_ui_setup ui/setup tekil_ui_records)
@@ -37,9 +37,9 @@ tekil_room(tekil_ui_days ui/days tekil_ui_records)
 tekil_room(tekil_ui_handover ui/handover tekil_ui_records)
 tekil_room(tekil_ui_audit ui/audit tekil_ui_records)
 
-tekil_room(tekil_ui ui/pages tekil_ui_overview tekil_ui_recovery tekil_ui_actions tekil_ui_reconciliation tekil_ui_handover
-  tekil_ui_payments tekil_ui_ledger tekil_ui_disputes tekil_ui_messages tekil_ui_engine tekil_ui_metrics tekil_ui_reports tekil_ui_audit
-  tekil_ui_customers tekil_ui_setup tekil_ui_days tekil_ui_insights tekil_ui_transfers)
+tekil_room(tekil_ui ui/pages tekil_ui_overview tekil_ui_inbox tekil_ui_actions tekil_ui_reconciliation tekil_ui_handover
+  tekil_ui_payments tekil_ui_ledger tekil_ui_record tekil_ui_messages tekil_ui_engine tekil_ui_metrics tekil_ui_reports tekil_ui_audit
+  tekil_ui_customers tekil_ui_setup tekil_ui_days tekil_ui_insights tekil_ui_transactions)
 tekil_room(tekil_ui_bench ui/bench tekil_ui)
 
 # Guide and translations, inside the programs. A translation file is made new by the target `translations`.

@@ -5,6 +5,7 @@
 #include "ui/pages/all_pages.h"
 #include "ui/shell/appearance.h"
 
+#include <QMenu>
 #include <QSettings>
 
 namespace tekil::test {
@@ -110,14 +111,46 @@ std::string WholeConsole::seedSettlementDay()
                              false, true);
 }
 
-ui::recovery::UnknownPage* WholeConsole::unknown(ui::MainWindow* window)
+ui::inbox::InboxPage* WholeConsole::unknown(ui::MainWindow* window)
 {
-    return static_cast<ui::recovery::UnknownPage*>(window->page(u"unknown"_s));
+    return static_cast<ui::inbox::InboxPage*>(window->page(u"unknown"_s));
 }
 
 ui::actions::ApprovalsPage* WholeConsole::approvals(ui::MainWindow* window)
 {
     return static_cast<ui::actions::ApprovalsPage*>(window->page(u"approvals"_s));
+}
+
+ui::payments::PaymentInspector* recordIn(const ui::MainWindow* window)
+{
+    QWidget* place = window->page()->inspector() ? window->page()->inspector() : window->page();
+    auto* itself = qobject_cast<ui::payments::PaymentInspector*>(place);
+    return itself ? itself : place->findChild<ui::payments::PaymentInspector*>();
+}
+
+QVector<ui::FindHit> search(const ui::MainWindow* window, const QString& text, const QString& pageId)
+{
+    QVector<ui::FindHit> hits;
+    QString problems;
+    for (ui::DeskPage* page : window->pages())
+        if (page->finds() && (pageId.isEmpty() || page->id() == pageId))
+            page->find(text, [&](const ui::FindAnswer& answer) {
+                hits += answer.hits;
+                problems += answer.problem;
+            });
+    settle();
+    [&] { QCOMPARE(problems, QString()); }();
+    return hits;
+}
+
+void chooseFrom(ui::Button* button, const QString& entry)
+{
+    QTRY_VERIFY_WITH_TIMEOUT(button->isVisible() && button->isEnabled(), kWait);
+    Q_EMIT button->menu()->aboutToShow();
+    for (QAction* action : button->menu()->actions())
+        if (action->isEnabled() && (action->data() == entry || action->text().startsWith(entry)))
+            return action->trigger();
+    QFAIL(qPrintable(entry));
 }
 
 } // namespace tekil::test

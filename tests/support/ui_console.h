@@ -5,10 +5,10 @@
 #include "tests/support/settlement_seed.h"
 #include "tests/support/ui_desk.h"
 #include "ui/actions/approvals_page.h"
+#include "ui/inbox/inbox_page.h"
 #include "ui/pages/all_pages.h"
 #include "ui/reconciliation/reconciliation_page.h"
 #include "ui/records/payments/payment_inspector.h"
-#include "ui/recovery/unknown_page.h"
 
 namespace tekil::test {
 
@@ -35,7 +35,7 @@ public:
     PaymentSeed& seed() { return m_seed; }
     const std::string& requestId() const { return m_request; } // of operations2
 
-    static ui::recovery::UnknownPage* unknown(ui::MainWindow* window);
+    static ui::inbox::InboxPage* unknown(ui::MainWindow* window);
     static ui::actions::ApprovalsPage* approvals(ui::MainWindow* window);
 
 private:
@@ -44,6 +44,13 @@ private:
     std::string m_request;
     QVector<QPointer<ui::MainWindow>> m_windows;
 };
+
+// The record that the current page is, or has in its side panel.
+ui::payments::PaymentInspector* recordIn(const ui::MainWindow* window);
+// What the search field would list, of one page or of all.
+QVector<ui::FindHit> search(const ui::MainWindow* window, const QString& text, const QString& pageId = {});
+// Opens a button's menu and chooses the entry with this data, or whose text begins so.
+void chooseFrom(ui::Button* button, const QString& entry);
 
 // Gives each test function a fresh console.
 class ConsoleTest : public QObject {

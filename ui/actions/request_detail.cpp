@@ -389,11 +389,11 @@ void RequestDetail::connectParts()
         else if (actionKind(head.kind).object == ActionObject::Day)
             Q_EMIT recordWanted(u"days"_s, head.objectId);
         else if (actionKind(head.kind).object == ActionObject::Withdrawal)
-            Q_EMIT recordWanted(u"transfers"_s, transfers::withdrawalLink(head.objectId));
+            Q_EMIT recordWanted(u"record"_s, transfers::withdrawalLink(head.objectId));
         else if (isAboutCase(head))
             Q_EMIT recordWanted(u"reconciliation"_s, u"case/"_s + head.objectId);
         else
-            Q_EMIT recordWanted(u"payments"_s, head.objectId);
+            Q_EMIT recordWanted(u"record"_s, head.objectId);
     });
     connect(m_bulk, &BulkView::recordWanted, this, &RequestDetail::recordWanted);
     connect(m_found, &evidence::EvidenceView::recordWanted, this, &RequestDetail::recordWanted);

@@ -97,7 +97,7 @@ void AuditDetail::act(const QString& action)
     } else if (action == u"request"_s) {
         Q_EMIT recordWanted(u"approvals"_s, requestOf(*m_entry));
     } else if (action == u"payment"_s) {
-        Q_EMIT recordWanted(transfers::pageOfLink(paymentOf(*m_entry)), paymentOf(*m_entry));
+        Q_EMIT recordWanted(u"record"_s, paymentOf(*m_entry));
     } else {
         Q_EMIT listWanted(u"audit"_s, filterTerm(action, m_entry->text(action == u"person"_s ? Actor : Subject)));
     }

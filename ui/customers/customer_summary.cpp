@@ -1,7 +1,7 @@
 #include "ui/customers/customer_summary.h"
 
 #include "sql_console.h"
-#include "ui/customers/timeline_source.h"
+#include "ui/db/list_query.h"
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
@@ -24,41 +24,11 @@ enum CustomerField : std::uint8_t {
     Available,
     Reserved,
     Owed,
-    WalletStatus
+    WalletStatus,
+    IsWallet
 };
 
 } // namespace
-
-LinkedLines::LinkedLines()
-{
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(px(8));
-}
-
-void LinkedLines::setLines(const QVector<LinkedText>& lines)
-{
-    setVisible(!lines.isEmpty());
-    if (lines == m_lines)
-        return;
-    m_lines = lines;
-    qDeleteAll(findChildren<QWidget*>(Qt::FindDirectChildrenOnly));
-    for (const LinkedText& one : lines) {
-        auto* line = new QWidget;
-        auto* row = new QHBoxLayout(line);
-        row->setContentsMargins(0, 0, 0, 0);
-        auto* text = new Label(one.text, Face::Second, QFont::Normal, one.link.isEmpty() ? Ink::Second : Ink::First);
-        text->setWordWrap(true);
-        text->setSelectable();
-        row->addWidget(text, 1);
-        if (!one.link.isEmpty()) {
-            auto* open = new IconButton(Icon::Open, tr("Open: %1").arg(one.text));
-            connect(open, &IconButton::clicked, this, [this, link = one.link] { Q_EMIT linkChosen(link); });
-            row->addWidget(open, 0, Qt::AlignTop);
-        }
-        layout()->addWidget(line);
-    }
-}
 
 CustomerSummary::CustomerSummary(Session* session)
     : RecordInspector(session), m_name(new Label({}, Face::Block, QFont::Bold)),
@@ -66,7 +36,7 @@ CustomerSummary::CustomerSummary(Session* session)
       m_question(new Label({}, Face::Body, QFont::Bold)),
       m_scope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_walletsTitle(new Label({}, Face::Body, QFont::Bold)), m_answer(new MessageBand(MessageBand::Kind::Quiet)),
-      m_evidence(new LinkedLines), m_wallets(new LinkedLines)
+      m_evidence(new LinkList), m_wallets(new LinkList)
 {
     auto* content = new QWidget;
     auto* column = new QVBoxLayout(content);
@@ -87,11 +57,8 @@ CustomerSummary::CustomerSummary(Session* session)
     column->addWidget(m_wallets);
     column->addStretch(1);
     body()->addWidget(scrolled(content), 1);
-    for (const LinkedLines* lines : {m_evidence, m_wallets})
-        connect(lines, &LinkedLines::linkChosen, this, [this](const QString& link) {
-            const auto [page, record] = placeOfLink(link);
-            Q_EMIT recordWanted(page, record);
-        });
+    for (const LinkList* lines : {m_evidence, m_wallets})
+        connect(lines, &LinkList::recordWanted, this, &DetailView::recordWanted);
     CustomerSummary::retranslate();
 }
 
@@ -118,20 +85,23 @@ void CustomerSummary::received(const Answer& got)
     retranslate();
 }
 
-LinkedText CustomerSummary::walletLine(const Row& row)
+RelatedRecord CustomerSummary::walletLine(const Row& row)
 {
     const auto money = [&row](CustomerField field) {
         return formatter().money(row.int64(field), static_cast<int>(row.int64(WalletExponent)),
                                  row.text(WalletCurrency));
     };
     const QString number = QString::number(row.int64(Wallet));
+    if (!row.boolean(IsWallet))
+        return linkedText(tr("Pays from account %1: %2 available").arg(number, money(Available)),
+                          u"account/"_s + number);
     QStringList parts{row.text(WalletStatus) == u"closed"_s
                           ? tr("Wallet %1: closed").arg(number)
                           : tr("Wallet %1: %2 available").arg(number, money(Available))};
     if (row.int64(Reserved) != 0)
         parts << tr("%1 reserved").arg(money(Reserved));
     parts << (row.int64(Owed) != 0 ? tr("owes %1").arg(money(Owed)) : tr("no debt"));
-    return {parts.join(u" · "_s), u"account/"_s + number};
+    return linkedText(parts.join(u" · "_s), u"account/"_s + number);
 }
 
 void CustomerSummary::retranslate()
@@ -151,16 +121,16 @@ void CustomerSummary::retranslate()
     const DoubleChargeAnswer answer = answerFrom(m_findings);
     m_answer->setKind(answer.kind);
     m_answer->setText(answer.sentence, answer.nextStep);
-    m_evidence->setLines(answer.evidence);
+    m_evidence->setLinks(answer.evidence);
     m_scope->setText(head.isNull(CheckedSinceUs)
                          ? tr("Checked: this customer's payments at this merchant.")
                          : tr("Checked: the payments since %1, and older ones that are Unknown or have an open case.")
                                .arg(formatter().full(head.int64(CheckedSinceUs))));
-    QVector<LinkedText> wallets;
+    QVector<RelatedRecord> wallets;
     for (const Row& row : std::as_const(*m_customer))
-        wallets << (row.isNull(Wallet) ? LinkedText{tr("This customer has no wallet."), {}} : walletLine(row));
-    m_walletsTitle->setText(tr("Balances and debts"));
-    m_wallets->setLines(wallets);
+        wallets << (row.isNull(Wallet) ? RelatedRecord{tr("This customer has no wallet."), {}} : walletLine(row));
+    m_walletsTitle->setText(tr("Accounts"));
+    m_wallets->setLinks(wallets);
 }
 
 } // namespace tekil::ui::customers

@@ -6,21 +6,6 @@
 
 namespace tekil::ui::customers {
 
-// Sentences, each with a button that opens its record.
-class LinkedLines : public QWidget {
-    Q_OBJECT
-public:
-    LinkedLines();
-    void setLines(const QVector<LinkedText>& lines);
-    const QVector<LinkedText>& lines() const { return m_lines; }
-
-Q_SIGNALS:
-    void linkChosen(const QString& link);
-
-private:
-    QVector<LinkedText> m_lines;
-};
-
 class CustomerSummary : public RecordInspector {
     Q_OBJECT
 public:
@@ -31,20 +16,20 @@ public:
     void read() { RecordInspector::refresh(); }
 
     MessageBand* answer() const { return m_answer; }
-    LinkedLines* evidence() const { return m_evidence; }
-    LinkedLines* wallets() const { return m_wallets; }
+    LinkList* evidence() const { return m_evidence; }
+    LinkList* wallets() const { return m_wallets; }
 
 private:
     QVector<Query> queries() const override;
     void received(const Answer& got) override;
     void retranslate() override;
-    static LinkedText walletLine(const Row& row);
+    static RelatedRecord walletLine(const Row& row);
 
     std::optional<Rows> m_customer; // nothing until it is read
     Rows m_findings;
     Label *m_name, *m_merchant, *m_question, *m_scope, *m_walletsTitle;
     MessageBand* m_answer;
-    LinkedLines *m_evidence, *m_wallets;
+    LinkList *m_evidence, *m_wallets;
 };
 
 } // namespace tekil::ui::customers

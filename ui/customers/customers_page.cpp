@@ -3,6 +3,7 @@
 #include "sql_console.h"
 #include "ui/customers/timeline_source.h"
 #include "ui/db/problem.h"
+#include "ui/shell/find_box.h"
 #include "ui/widgets/text/format.h"
 
 namespace tekil::ui::customers {
@@ -22,14 +23,18 @@ CustomersPage::CustomersPage(Session* session)
                          .detail = new CustomerSummary(session),
                          .sortColumn = u"time"_s,
                          .actions = {u"open"_s},
-                         .listWidth = 720})
+                         .listWidth = 720}),
+      m_search(new FindBox(this))
 {
+    m_search->setContentsMargins(px(16), px(8), px(16), px(8));
+    column()->insertWidget(column()->indexOf(table()), m_search);
     splitter()->widget(0)->setMaximumWidth(QWIDGETSIZE_MAX);
     splitter()->setStretchFactor(0, 1);
     splitter()->setStretchFactor(1, 0);
     summary()->setMinimumWidth(px(340));
     splitter()->setSizes({px(1'000), px(400)});
     connect(table(), &RecordTable::activated, this, &CustomersPage::openRow);
+    summary()->hide();
     m_sinceRead.start();
     start();
 }
@@ -46,7 +51,7 @@ void CustomersPage::find(const QString& text, std::function<void(const FindAnswe
                                    .icon = Icon::Person,
                                    .title = tr("Customer %1").arg(row.text(2)),
                                    .amount = {},
-                                   .detail = tr("%1 · timeline, balances and double charges").arg(row.text(1)),
+                                   .detail = tr("%1 · key history, balances and double charges").arg(row.text(1)),
                                    .by = row.boolean(3) ? tr("customer") : QString()};
         then(answer);
     };
@@ -58,11 +63,24 @@ void CustomersPage::open(const QString& anchor)
 {
     const bool isOther = anchor != summary()->recordId();
     summary()->open(anchor);
+    summary()->setVisible(!anchor.isEmpty());
     m_sinceRead.restart();
     if (!isOther)
         return model()->readAgain();
     static_cast<TimelineSource*>(spec().source)->setAnchor(anchor);
     model()->startOver({{}, table()->sortColumn(), table()->sortOrder()});
+}
+
+void CustomersPage::focusContent()
+{
+    if (summary()->recordId().isEmpty())
+        return focusFilter();
+    ListPage::focusContent();
+}
+
+void CustomersPage::focusFilter()
+{
+    m_search->focusFind();
 }
 
 void CustomersPage::refreshNow()
@@ -85,7 +103,7 @@ EmptyText CustomersPage::emptyText() const
 {
     return {EmptyText::Kind::NothingYet,
             tr("No customer is open."),
-            tr("Press Ctrl+K and paste any ID, such as a customer, payment, invoice, key or refund."),
+            tr("Paste any identifier above: a key, invoice, customer ID, provider reference or refund."),
             {}};
 }
 
@@ -111,8 +129,8 @@ void CustomersPage::trigger(const QString& /*action*/)
 
 void CustomersPage::openRow(const QString& rowId)
 {
-    const auto [page, record] = placeOfLink(linkOfRow(rowId));
-    Q_EMIT recordWanted(page, record);
+    const RelatedRecord place = linkedText({}, linkOfRow(rowId));
+    Q_EMIT recordWanted(place.page, place.record);
 }
 
 } // namespace tekil::ui::customers

@@ -6,6 +6,10 @@
 
 #include <QElapsedTimer>
 
+namespace tekil::ui {
+class FindBox;
+} // namespace tekil::ui
+
 namespace tekil::ui::customers {
 
 class CustomersPage : public ListPage {
@@ -18,6 +22,8 @@ public:
     bool finds() const override { return true; }
     void find(const QString& text, std::function<void(const FindAnswer&)> then) override;
     void open(const QString& anchor) override;
+    void focusContent() override;
+    void focusFilter() override;
     void refreshNow() override;
     void tick() override;
 
@@ -33,6 +39,7 @@ private:
     void trigger(const QString& action) override;
     void openRow(const QString& rowId);
 
+    FindBox* m_search;
     quint64 m_find = 0;
     QElapsedTimer m_sinceRead;
     bool m_isOutdated = false;

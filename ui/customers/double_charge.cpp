@@ -132,16 +132,23 @@ QString findingText(const Row& row)
            + u' ' + extraChargeOutcome(status);
 }
 
-LinkedText evidenceOf(const Row& row)
+RelatedRecord evidenceOf(const Row& row)
 {
     const QString money = formatter().money(row.int64(Charged), static_cast<int>(row.int64(Decimals)), row.text(Code));
     const QString time = formatter().date(row.int64(CreatedUs)) + u' ' + formatter().shortTime(row.int64(CreatedUs));
-    return {Words::tr("Invoice %1, %2, %3: %4", "an amount, a time, a finding")
-                .arg(row.text(Invoice), money, time, findingText(row)),
-            row.text(Target)};
+    return linkedText(Words::tr("Invoice %1, %2, %3: %4", "an amount, a time, a finding")
+                          .arg(row.text(Invoice), money, time, findingText(row)),
+                      row.text(Target));
 }
 
 } // namespace
+
+RelatedRecord linkedText(const QString& text, const QString& link)
+{
+    RelatedRecord line = placeOfKind(link.section(u'/', 0, 0), link.section(u'/', 1));
+    line.text = text;
+    return line;
+}
 
 DoubleChargeAnswer answerFrom(const Rows& findings)
 {
@@ -158,7 +165,7 @@ DoubleChargeAnswer answerFrom(const Rows& findings)
         for (const Row& row : rows.mid(0, kListedPerVerdict))
             answer.evidence << evidenceOf(row);
         if (rows.size() > kListedPerVerdict)
-            answer.evidence << LinkedText{
+            answer.evidence << RelatedRecord{
                 Words::tr("Older findings of this kind: %1").arg(formatter().count(rows.size() - kListedPerVerdict)),
                 {}};
     }

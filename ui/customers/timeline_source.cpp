@@ -2,7 +2,8 @@
 
 #include "sql_console.h"
 #include "ui/records/cases/case_kinds.h"
-#include "ui/records/transfers/movement_text.h"
+#include "ui/records/operation/operation.h"
+#include "ui/records/payments/stage_words.h"
 
 #include <QCoreApplication>
 
@@ -17,7 +18,21 @@ struct Texts {
 };
 
 // Of customers.timeline.
-enum Field : std::uint8_t { Id, Kind, SortUs, AtUs, Link, Status, Minor, Currency, Exponent, Reference, Key, Detail };
+enum Field : std::uint8_t {
+    Id,
+    Kind,
+    SortUs,
+    AtUs,
+    Link,
+    Status,
+    Minor,
+    Currency,
+    Exponent,
+    Reference,
+    Key,
+    Detail,
+    Record
+};
 
 QString eventText(const QString& kind, const QString& detail)
 {
@@ -27,6 +42,8 @@ QString eventText(const QString& kind, const QString& detail)
         return Texts::tr("Repeated requests: %1").arg(detail);
     if (kind == u"refund"_s)
         return detail.isEmpty() ? Texts::tr("Refund") : Texts::tr("Refund of an extra charge");
+    if (kind == u"capture"_s || kind == u"cancellation"_s)
+        return payments::stepName(kind);
     if (kind == u"case"_s)
         return Texts::tr("Case: %1").arg(cases::caseWords(detail).name);
     if (kind == u"transfer"_s)
@@ -43,7 +60,7 @@ StateWord eventState(const QString& kind, const QString& status)
     if (const auto shape = statusFromName(status))
         return {*shape, wordOf(*shape), status};
     if (kind == u"withdrawal"_s)
-        return transfers::movementState(status);
+        return statusWord(status);
     if (status == u"open"_s)
         return {kind == u"wallet"_s ? Shape::Completed : Shape::Warning, Texts::tr("Open", "a status"), status};
     const QHash<QString, std::pair<Shape, QString>> states{
@@ -51,9 +68,6 @@ StateWord eventState(const QString& kind, const QString& status)
         {u"refused"_s, {Shape::Finalized, Texts::tr("No new charge")}},
         {u"resolved"_s, {Shape::Completed, Texts::tr("Resolved")}},
         {u"closed"_s, {Shape::Released, Texts::tr("Closed")}},
-        {u"won"_s, {Shape::Completed, Texts::tr("Merchant won")}},
-        {u"lost"_s, {Shape::Failed, Texts::tr("Merchant lost")}},
-        {u"voided"_s, {Shape::Released, Texts::tr("Voided")}},
         {u"incurred"_s, {Shape::Warning, Texts::tr("Incurred")}},
         {u"reinstated"_s, {Shape::Warning, Texts::tr("Reinstated")}},
         {u"repaid"_s, {Shape::Completed, Texts::tr("Repaid")}},
@@ -67,27 +81,17 @@ StateWord eventState(const QString& kind, const QString& status)
 QVector<Column> timelineColumns()
 {
     return {{u"time"_s, Texts::tr("Time"), ColumnKind::Time, 130, false, true, false},
-            {u"event"_s, Texts::tr("Event"), ColumnKind::Text, 176, false, false, false},
-            {u"state"_s, Texts::tr("Status"), ColumnKind::State, 136},
+            {u"event"_s, Texts::tr("Event"), ColumnKind::Text, 160, false, false, false},
+            {u"key"_s, Texts::tr("Idempotency key"), ColumnKind::Key, 170, false, false, false},
+            {u"state"_s, Texts::tr("Status"), ColumnKind::State, 150},
             {u"amount"_s, Texts::tr("Amount"), ColumnKind::Money, 88},
             {u"currency"_s, {}, ColumnKind::Currency, 44},
-            {u"reference"_s, Texts::tr("Reference"), ColumnKind::Text, 110},
-            {u"key"_s, Texts::tr("Idempotency key"), ColumnKind::Key, 120, false, false, true, 0, true}};
-}
-
-std::pair<QString, QString> placeOfLink(const QString& link)
-{
-    const QString kind = link.section(u'/', 0, 0), id = link.section(u'/', 1);
-    if (kind == u"case"_s)
-        return {u"reconciliation"_s, link};
-    if (kind == u"transfer"_s || kind == u"withdrawal"_s)
-        return {u"transfers"_s, link};
-    return {kind == u"dispute"_s ? u"disputes"_s : kind == u"account"_s ? u"accounts"_s : u"payments"_s, id};
+            {.id = u"reference"_s, .title = Texts::tr("Reference"), .width = 110, .dropOrder = 1}};
 }
 
 QString linkOfRow(const QString& rowId)
 {
-    return rowId.section(u' ', -1);
+    return rowId.section(u' ', rowId.startsWith(u"refund/") ? 0 : -1).section(u' ', 0, 0);
 }
 
 std::optional<QVector<Query>> TimelineSource::queriesFor(const PageRequest& request) const
@@ -104,16 +108,19 @@ std::optional<QVector<Query>> TimelineSource::queriesFor(const PageRequest& requ
 RecordRow TimelineSource::rowOf(const Row& row) const
 {
     const auto text = [&row](Field field) { return row.isNull(field) ? QVariant() : QVariant(row.text(field)); };
-    const QVariant amount = row.isNull(Minor) || row.isNull(Exponent)
+    const Operation record = operationOf(jsonOf(row.text(Record)));
+    const QVariant amount = !row.isNull(Record) ? QVariant::fromValue(record.amount())
+                            : row.isNull(Minor) || row.isNull(Exponent)
                                 ? QVariant()
                                 : QVariant::fromValue(Amount{row.int64(Minor), static_cast<int>(row.int64(Exponent)),
                                                              row.text(Currency)});
+    const StateWord state = row.isNull(Record) ? eventState(row.text(Kind), row.text(Status))
+                                               : statusWord(record.shownStatus);
     // Several rows can open one record.
     return {row.text(Id) == row.text(Link) ? row.text(Id) : row.text(Id) + u' ' + row.text(Link),
             QString::number(row.int64(SortUs)) + u' ' + row.text(Id),
-            {qint64{row.int64(AtUs)}, eventText(row.text(Kind), row.text(Detail)),
-             QVariant::fromValue(eventState(row.text(Kind), row.text(Status))), amount, row.text(Currency),
-             text(Reference), text(Key)}};
+            {qint64{row.int64(AtUs)}, eventText(row.text(Kind), row.text(Detail)), text(Key),
+             QVariant::fromValue(state), amount, row.text(Currency), text(Reference)}};
 }
 
 } // namespace tekil::ui::customers

@@ -7,8 +7,6 @@ namespace tekil::ui::customers {
 
 QVector<Column> timelineColumns();
 
-// The page and record id that a link such as "case/3" opens.
-std::pair<QString, QString> placeOfLink(const QString& link);
 QString linkOfRow(const QString& rowId);
 
 class TimelineSource : public ListSource {

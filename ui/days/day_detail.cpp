@@ -263,9 +263,9 @@ void DayDetail::openItem(const QString& id)
     else if (kind == u"clearing"_s)
         Q_EMIT listWanted(u"reconciliation"_s, u"tab:clearing"_s);
     else if (kind == u"unknown_withdrawal"_s)
-        Q_EMIT recordWanted(u"transfers"_s, id);
+        Q_EMIT recordWanted(u"record"_s, id);
     else if (kind.startsWith(u"unknown_"_s))
-        Q_EMIT recordWanted(u"payments"_s, item->text(ItemObject));
+        Q_EMIT recordWanted(u"record"_s, item->text(ItemObject));
     else
         Q_EMIT recordWanted(u"reconciliation"_s, id); // case/ID, file/ID or payout/ID
 }

@@ -67,6 +67,10 @@ void HandoverPage::refreshNow()
 void HandoverPage::tick()
 {
     ListPage::tick();
+    if (m_summary->advanceTo(session()->serverNowUs())) {
+        static_cast<HandoverSource*>(spec().source)->setSince(m_summary->sinceUs());
+        m_isRefreshDue = true;
+    }
     if (m_isRefreshDue && isVisible() && session()->state().reads() && !session()->isPaused()
         && !session()->isMinimized() && !table()->isAiming())
         refreshRows();

@@ -4,6 +4,9 @@
 #include "sql_console.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/cases/case_kinds.h"
+#include "ui/records/operation/link_list.h"
+#include "ui/records/operation/operation.h"
+#include "ui/records/recovery/work_text.h"
 #include "ui/shell/alarms.h"
 
 #include <QCoreApplication>
@@ -73,12 +76,8 @@ QString titleOf(const Item& item, std::int64_t nowUs)
     const QString kind = isNote ? item.status : item.kind;
     if (kind == u"payment")
         return Text::tr("Payment of invoice %1").arg(item.subject);
-    if (kind == u"refund")
-        return Text::tr("Refund of invoice %1").arg(item.subject);
-    if (kind == u"dispute")
-        return Text::tr("Dispute of invoice %1").arg(item.subject);
-    if (kind == u"withdrawal")
-        return Text::tr("Withdrawal %1").arg(isNote ? u'…' + item.record.right(8) : item.subject);
+    if (kind == u"refund" || kind == u"dispute" || kind == u"withdrawal")
+        return operationTitle(kind, item.subject);
     if (kind == u"case")
         return isNote ? Text::tr("Case %1").arg(item.record)
                       : Text::tr("Case %1").arg(item.facts[u"caseId"_s].toInteger()) + u": "_s
@@ -87,18 +86,16 @@ QString titleOf(const Item& item, std::int64_t nowUs)
         return Text::tr("Request: %1").arg(isNote ? u'…' + item.record.right(8) : actions::kindWord(item.subject));
     if (kind == u"alarm")
         return Text::tr("Alarm: %1").arg(alarmTitle(item.alarm(), item.closedUs != 0 ? item.closedUs : nowUs));
-    return Text::tr("Handover");
+    return kind == u"handover" ? Text::tr("Handover") : (recovery::itemKindText(kind) + u' ' + item.subject).trimmed();
 }
 
 RecordLink recordLink(const Item& item)
 {
-    static const QHash<QString, QString> pages{{u"payment"_s, u"payments"_s},     {u"refund"_s, u"payments"_s},
-                                               {u"withdrawal"_s, u"transfers"_s}, {u"case"_s, u"reconciliation"_s},
-                                               {u"dispute"_s, u"disputes"_s},     {u"request"_s, u"approvals"_s}};
     const QString kind = item.kind == u"note" ? item.status : item.kind;
     if (kind == u"alarm")
         return {placeOf(item.alarm()).page, {}};
-    return {pages.value(kind), kind == u"case" || kind == u"withdrawal" ? kind + u'/' + item.record : item.record};
+    const RelatedRecord place = placeOfKind(kind, item.record);
+    return kind == u"handover" ? RecordLink() : RecordLink{place.page, place.record};
 }
 
 } // namespace
@@ -113,23 +110,6 @@ QVector<Column> handoverColumns()
             {.id = u"closed"_s, .title = Text::tr("Closed at"), .kind = ColumnKind::Time, .width = 150, .dropOrder = 1},
             {u"person"_s, Text::tr("Operator"), ColumnKind::Person, 100},
             {u"note"_s, Text::tr("Note"), ColumnKind::Text, 220}};
-}
-
-QStringList workKinds()
-{
-    return u"payment refund withdrawal case dispute request alarm"_s.split(u' ');
-}
-
-QString workTitle(const QString& kind)
-{
-    const QStringList titles{Text::tr("Unknown payments"),
-                             Text::tr("Unknown refunds"),
-                             Text::tr("Unknown withdrawals"),
-                             Text::tr("Cases"),
-                             Text::tr("Disputes"),
-                             Text::tr("Requests"),
-                             Text::tr("Alarms")};
-    return titles.value(workKinds().indexOf(kind));
 }
 
 // A row's id is its item's id, its page and its record, separated by spaces.

@@ -6,8 +6,6 @@
 namespace tekil::ui::handover {
 
 QVector<Column> handoverColumns();
-QStringList workKinds(); // as console.handover names them
-QString workTitle(const QString& kind); // "Unknown payments"
 
 struct RecordLink {
     QString page, record; // the page is empty if there is nothing to open

@@ -1,12 +1,9 @@
 #include "ui/handover/handover_summary.h"
 
 #include "sql_console.h"
-#include "ui/handover/handover_source.h"
+#include "ui/records/recovery/work_text.h"
 #include "ui/widgets/inputs/day_field.h"
 #include "ui/widgets/inputs/form_dialog.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/record_view.h"
-#include "ui/widgets/tables/snapshot_model.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/moment.h"
 
@@ -25,18 +22,9 @@ constexpr std::array kPresetHours{8, 12, 24, 72};
 constexpr int kLastNotePreset = kPresetHours.size(), kCustomPreset = kLastNotePreset + 1;
 constexpr int kMaxDays = 31;
 
-QStringList countTitles()
+std::int64_t presetStart(int preset, std::int64_t nowUs)
 {
-    return {HandoverSummary::tr("Opened"), HandoverSummary::tr("Closed"), HandoverSummary::tr("Still waiting")};
-}
-
-QVector<Column> countColumns()
-{
-    QVector<Column> columns{{u"count"_s, HandoverSummary::tr("Work"), ColumnKind::Text, 120}};
-    for (const QString& kind : workKinds())
-        columns << Column{kind, workTitle(kind), ColumnKind::Number, columns.size() <= 3 ? 160 : 90};
-    columns << Column{u"rest"_s, {}, ColumnKind::Text, 16}; // the last column stretches
-    return columns;
+    return (nowUs - kPresetHours.at(static_cast<std::size_t>(preset)) * kHourUs) / kMinuteUs * kMinuteUs;
 }
 
 } // namespace
@@ -44,7 +32,7 @@ QVector<Column> countColumns()
 HandoverSummary::HandoverSummary(Session* session)
     : m_session(session), m_sinceLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_notesText(new Label({}, Face::Second)), m_presets(new QComboBox), m_day(new DayField), m_time(new QLineEdit),
-      m_error(new FieldNote), m_model(new SnapshotModel(countColumns, this)), m_table(new RecordTable({}))
+      m_error(new FieldNote)
 {
     for (int preset = 0; preset <= kCustomPreset; ++preset)
         m_presets->addItem({});
@@ -54,8 +42,6 @@ HandoverSummary::HandoverSummary(Session* session)
     m_notesText->setWordWrap(true);
     m_notesText->setSelectable();
     m_notesText->setContentsMargins(px(16), px(8), px(16), px(8));
-    m_table->setModel(m_model);
-    m_table->setFixedHeight(px(4 * 28 + 4));
     auto* row = new QHBoxLayout;
     row->setContentsMargins(px(16), 0, px(16), px(8));
     row->setSpacing(px(8));
@@ -69,7 +55,6 @@ HandoverSummary::HandoverSummary(Session* session)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addLayout(row);
-    column->addWidget(m_table);
     column->addWidget(m_notesText);
     connect(m_presets, &QComboBox::activated, this, &HandoverSummary::choosePreset);
     for (const QLineEdit* field : {static_cast<QLineEdit*>(m_day), m_time})
@@ -81,11 +66,21 @@ void HandoverSummary::choosePreset(int index)
 {
     const std::int64_t now = m_session->serverNowUs();
     if (index < kLastNotePreset)
-        setSince((now - kPresetHours.at(static_cast<std::size_t>(index)) * kHourUs) / kMinuteUs * kMinuteUs);
+        setSince(presetStart(index, now));
     else if (index == kLastNotePreset && !m_notes.isEmpty())
         setSince(std::max(m_notes.front().atUs, now - kHourUs * 24 * kMaxDays));
     else
         m_presets->setCurrentIndex(kCustomPreset);
+}
+
+bool HandoverSummary::advanceTo(std::int64_t nowUs)
+{
+    const int preset = m_presets->currentIndex();
+    if (preset >= kLastNotePreset || m_day->hasFocus() || m_time->hasFocus() || presetStart(preset, nowUs) <= m_sinceUs)
+        return false;
+    m_sinceUs = presetStart(preset, nowUs);
+    showSince();
+    return true;
 }
 
 void HandoverSummary::takeTypedTime()
@@ -168,11 +163,12 @@ QString HandoverSummary::plainText() const
     QStringList lines{tr("Handover since %1")
                           .arg(formatter().date(m_sinceUs) + u' ' + formatter().shortTime(m_sinceUs) + u' '
                                + formatter().offset(m_sinceUs))};
-    for (const QString& kind : workKinds()) {
+    for (const QString& kind : recovery::itemKinds() + QStringList{u"alarm"_s}) {
         const std::array<int, 3> counts = m_counts ? m_counts->value(kind) : std::array<int, 3>{};
-        lines << tr("%1: %2 opened, %3 closed, %4 still waiting")
-                     .arg(workTitle(kind), formatter().count(counts[0]), formatter().count(counts[1]),
-                          formatter().count(counts[2]));
+        if (counts != std::array<int, 3>{})
+            lines << tr("%1: %2 opened, %3 closed, %4 still waiting")
+                         .arg(kind == u"alarm" ? tr("Alarm") : recovery::itemKindText(kind),
+                              formatter().count(counts[0]), formatter().count(counts[1]), formatter().count(counts[2]));
     }
     return (lines + noteLines()).join(u'\n');
 }
@@ -187,20 +183,7 @@ void HandoverSummary::showAll()
     m_sinceLabel->setText(tr("Since"));
     m_day->setAccessibleName(tr("Start date"));
     m_time->setAccessibleName(tr("Start time"));
-
-    QVector<SnapshotRecord> records;
-    for (const QString& title : countTitles()) {
-        SnapshotRecord record{QString::number(records.size()), {title}};
-        for (const QString& kind : workKinds())
-            record.cells << (m_counts
-                                 ? QVariant(qint64{m_counts->value(kind).at(static_cast<std::size_t>(records.size()))})
-                                 : QVariant());
-        record.cells << u" "_s;
-        records << record;
-    }
-    m_model->setRecords(records);
-    m_table->mainView()->setAccessibleName(tr("Counts"));
-    constexpr int kShownCharacters = 400; // the Notes list has all of it
+    constexpr int kShownCharacters = 240; // the Notes list has all of it
     const QString latest = noteLines().value(0, tr("No handover note yet.")).simplified();
     m_notesText->setText(latest.size() > kShownCharacters ? latest.left(kShownCharacters) + u'…' : latest);
 }

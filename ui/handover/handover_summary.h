@@ -1,4 +1,4 @@
-// The top of the Handover page: the chosen time, the counts by kind of work, and the handover notes.
+// The top of the Handover page: the chosen time and the handover notes. It also reads the counts by kind of work.
 #pragma once
 
 #include "ui/db/session.h"
@@ -15,8 +15,6 @@ namespace tekil::ui {
 class DayField;
 class FieldNote;
 class Label;
-class RecordTable;
-class SnapshotModel;
 } // namespace tekil::ui
 
 namespace tekil::ui::handover {
@@ -27,6 +25,7 @@ public:
     explicit HandoverSummary(Session* session);
 
     std::int64_t sinceUs() const { return m_sinceUs; }
+    bool advanceTo(std::int64_t nowUs); // keeps "Last 8 hours" ending now; false if the start stays
     void read();
     std::array<int, 3> totals() const; // opened, closed, waiting; -1 until they are read
     QString plainText() const; // for a chat or an e-mail
@@ -54,8 +53,6 @@ private:
     DayField* m_day;
     QLineEdit* m_time;
     FieldNote* m_error;
-    SnapshotModel* m_model;
-    RecordTable* m_table;
     std::int64_t m_sinceUs = 0;
     std::optional<QHash<QString, std::array<int, 3>>> m_counts;
     QVector<payments::DeskNote> m_notes;

@@ -118,8 +118,7 @@ AccountDetail::AccountDetail(Session* session, QWidget* parent)
     connect(&m_later, &QTimer::timeout, this, &AccountDetail::refresh);
     connect(m_asOf, &Field::settled, this, &AccountDetail::applyAsOf);
     connect(m_export, &Button::clicked, this, &AccountDetail::exportEntries);
-    connect(m_toPayment, &Button::clicked, this,
-            [this] { Q_EMIT recordWanted(transfers::pageOfLink(m_payment), m_payment); });
+    connect(m_toPayment, &Button::clicked, this, [this] { Q_EMIT recordWanted(u"record"_s, m_payment); });
     connect(m_toOther, &Button::clicked, this,
             [this] { Q_EMIT recordWanted(u"accounts"_s, QString::number(m_other)); });
     retranslate();
@@ -237,7 +236,7 @@ void AccountDetail::makeTables()
     connect(m_table, &RecordTable::activated, this, [this](const QString& id) {
         const QVariant payment = m_model->raw(m_model->rowOf(id), m_model->columnOf(u"payment"_s));
         if (payment.isValid())
-            Q_EMIT recordWanted(transfers::pageOfLink(payment.toString()), payment.toString());
+            Q_EMIT recordWanted(u"record"_s, payment.toString());
     });
     connect(m_table, &RecordTable::emptyActionRequested, this, [this] {
         m_asOf->clear();
@@ -246,7 +245,7 @@ void AccountDetail::makeTables()
     });
     connect(m_holds, &RecordTable::activated, this, [this](const QString& id) {
         const QString link = m_held->paymentOf(id);
-        Q_EMIT recordWanted(transfers::pageOfLink(link), link);
+        Q_EMIT recordWanted(u"record"_s, link);
     });
     for (const auto signal : {&RecordModel::statusChanged, &RecordModel::totalChanged})
         connect(m_model, signal, this, [this] {

@@ -174,7 +174,7 @@ QString outcomeOf(const Hold& hold, std::int64_t nowUs)
 {
     if (!hold.withdrawalStatus.isEmpty())
         return Words::tr("withdrawal: %1", "its status")
-            .arg(hold.failure.isEmpty() ? transfers::movementState(hold.withdrawalStatus).word
+            .arg(hold.failure.isEmpty() ? ui::statusWord(hold.withdrawalStatus).word
                                         : transfers::withdrawalFailure(hold.failure));
     const QString state = wordOf(hold.holder), moment = momentText(hold.endedUs, nowUs);
     switch (hold.state) {

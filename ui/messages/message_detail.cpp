@@ -89,7 +89,7 @@ MessageDetail::MessageDetail(Session* session)
     connect(m_head, &RecordHead::closeRequested, this, &MessageDetail::closeRequested);
     connect(m_actions, &ActionBar::triggered, this, [this] {
         if (m_record)
-            Q_EMIT recordWanted(transfers::pageOfLink(ownerLink(m_record->message)), ownerLink(m_record->message));
+            Q_EMIT recordWanted(u"record"_s, ownerLink(m_record->message));
     });
     MessageDetail::retranslate();
 }

@@ -5,9 +5,9 @@
 #include "ui/audit/audit_page.h"
 #include "ui/customers/customers_page.h"
 #include "ui/days/days_page.h"
-#include "ui/disputes/disputes_page.h"
 #include "ui/engine/engines_page.h"
 #include "ui/handover/handover_page.h"
+#include "ui/inbox/inbox_page.h"
 #include "ui/insights/insights_page.h"
 #include "ui/ledger/accounts_page.h"
 #include "ui/messages/messages_page.h"
@@ -15,33 +15,39 @@
 #include "ui/overview/overview_page.h"
 #include "ui/payments/payments_page.h"
 #include "ui/reconciliation/reconciliation_page.h"
-#include "ui/recovery/unknown_page.h"
+#include "ui/record/record_page.h"
 #include "ui/reports/reports_page.h"
 #include "ui/setup/setup_page.h"
-#include "ui/transfers/transfers_page.h"
+#include "ui/transactions/disputes_page.h"
+#include "ui/transactions/transaction_list.h"
 
 namespace tekil::ui {
 
 QVector<MakePage> allPages()
 {
+    using transactions::ListKind;
     return {pageMaker<overview::OverviewPage>(),
-            pageMaker<recovery::UnknownPage>(),
-            pageMaker<actions::ApprovalsPage>(),
-            pageMaker<reconciliation::ReconciliationPage>(),
-            pageMaker<payments::PaymentsPage>(),
-            pageMaker<ledger::AccountsPage>(),
-            pageMaker<disputes::DisputesPage>(),
-            pageMaker<transfers::TransfersPage>(),
-            pageMaker<messages::MessagesPage>(),
-            pageMaker<customers::CustomersPage>(),
-            pageMaker<engine::EnginesPage>(),
-            pageMaker<metrics::MetricsPage>(),
-            pageMaker<insights::InsightsPage>(),
+            inbox::inboxMaker(false),
             pageMaker<handover::HandoverPage>(),
+            inbox::inboxMaker(true),
+            pageMaker<actions::ApprovalsPage>(),
+            pageMaker<record::RecordPage>(),
+            pageMaker<payments::PaymentsPage>(),
+            transactions::listMaker(ListKind::Refund),
+            transactions::listMaker(ListKind::Transfer),
+            transactions::listMaker(ListKind::Withdrawal),
+            pageMaker<transactions::DisputesPage>(),
+            pageMaker<customers::CustomersPage>(),
+            pageMaker<ledger::AccountsPage>(),
+            pageMaker<reconciliation::ReconciliationPage>(),
             pageMaker<days::DaysPage>(),
             pageMaker<reports::ReportsPage>(),
-            audit::makeAuditPage,
-            pageMaker<setup::SetupPage>()};
+            pageMaker<insights::InsightsPage>(),
+            pageMaker<metrics::MetricsPage>(),
+            pageMaker<engine::EnginesPage>(),
+            pageMaker<messages::MessagesPage>(),
+            pageMaker<setup::SetupPage>(),
+            audit::makeAuditPage};
 }
 
 } // namespace tekil::ui

@@ -50,13 +50,15 @@ RecordRow recordOf(const Row& row)
     if (state == Shape::Completed)
         record.cells.back() = record.cells.at(2);
     if (state && isEnd(stateOfStatus(*state)) && !row.isNull(14)) {
-        const PaymentCost cost = costOf(row.text(14));
+        const QJsonObject summary = jsonOf(row.text(14));
+        const PaymentCost cost = costOf(summary);
+        record.cells[2] = money(summary[u"amount_minor"].toInteger());
         if (const StateWord status = paymentStatus(*state, cost); status.word != wordOf(*state))
             record.cells.front() = QVariant::fromValue(status);
         if (cost.refundedMinor + cost.extraRefundedMinor != 0)
             record.cells[record.cells.size() - 2] = money(cost.refundedMinor + cost.extraRefundedMinor);
         if (state == Shape::Completed || cost.extraCharges > 0)
-            record.cells.back() = money(cost.netMinor);
+            record.cells.back() = money(cost.netMinor + cost.disputedMinor);
     }
     record.pending = row.boolean(13);
     return record;

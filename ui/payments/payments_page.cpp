@@ -1,6 +1,5 @@
 #include "ui/payments/payments_page.h"
 
-#include "core/base/uuid.h"
 #include "sql_console.h"
 #include "ui/payments/payment_source.h"
 #include "ui/records/payments/key_history_dialog.h"
@@ -121,18 +120,6 @@ QString PaymentsPage::countText(std::int64_t count, bool isExact) const
                  : tr("%1 or more payments").arg(shown);
 }
 
-FindHit PaymentsPage::hitOf(const Row& row, const QString& by)
-{
-    FindHit hit;
-    hit.id = row.text(0);
-    hit.shape = statusFromName(row.text(1)).value_or(Shape::Processing);
-    hit.title = tr("Invoice %1").arg(row.text(6));
-    hit.amount = formatter().money(row.int64(2), static_cast<int>(row.int64(4)), row.text(3));
-    hit.detail = row.text(8) + u" · "_s + row.text(7) + u" · "_s + formatter().full(row.int64(5));
-    hit.by = by;
-    return hit;
-}
-
 FindHit PaymentsPage::refusalHit(const QString& key, const Row& row)
 {
     return {.id = kKeyHit + key,
@@ -144,53 +131,20 @@ FindHit PaymentsPage::refusalHit(const QString& key, const Row& row)
             .by = tr("idempotency key")};
 }
 
-// What a word that is no name of the payment itself has to do with it.
-QString PaymentsPage::knownAs(const QString& code)
-{
-    return code == u"refund"_s        ? tr("refund")
-           : code == u"step"_s        ? tr("capture or cancellation")
-           : code == u"refused_key"_s ? tr("already paid this key's invoice")
-                                      : tr("provider reference");
-}
-
 void PaymentsPage::find(const QString& text, std::function<void(const FindAnswer&)> then)
 {
     session()->cancel(m_find);
     const QString wanted = text.trimmed();
-    QVector<Query> queries;
-    QStringList by;
-    if (Uuid::fromText(wanted.toStdString())) {
-        queries += kept({statement(sql::console::payments::findOperation, {{u":operation_id"_s, wanted}})});
-        by << tr("payment ID");
-    }
-    queries += kept({statement(sql::console::payments::findKey, {{u":key"_s, wanted}})});
-    queries << statement(sql::console::payments::findInvoice,
-                         {{u":prefix"_s, likeEscaped(wanted) + u'%'}, {u":exact"_s, wanted}});
-    queries += kept({statement(sql::console::payments::findMetadata, metadataSearch(wanted))});
-    queries += kept({statement(sql::console::payments::findRefused, {{u":key"_s, wanted}})});
-    by << tr("idempotency key") << tr("invoice") << tr("metadata");
-    m_find = session()->ask(Lane::Inspector, queries, this, [this, wanted, by, then](const Answer& got) {
-        FindAnswer answer;
-        if (got.failed()) {
-            const Problem problem = problemOf(*got.error);
-            answer.problem = problem.what;
-            return then(answer);
-        }
-        QStringList known;
-        for (int i = 0; i < by.size(); ++i)
-            for (const Row& row : got.rows.at(i)) {
-                if (known.contains(row.text(0)))
-                    continue;
-                known << row.text(0);
-                answer.hits << hitOf(row, by.at(i));
-            }
-        for (const Row& row : got.rows.back())
-            answer.hits << refusalHit(wanted, row);
-        answer.hits += amountHits(wanted);
-        if (answer.hits.isEmpty())
-            return findReference(wanted, then);
-        then(answer);
-    });
+    m_find = session()->ask(Lane::Inspector,
+                            kept({statement(sql::console::payments::findRefused, {{u":key"_s, wanted}})}), this,
+                            [this, wanted, then](const Answer& got) {
+                                if (got.failed())
+                                    return then({{}, problemOf(*got.error).what});
+                                FindAnswer answer{amountHits(wanted), {}};
+                                for (const Row& row : got.rows.front())
+                                    answer.hits << refusalHit(wanted, row);
+                                then(answer);
+                            });
 }
 
 // A customer on the telephone knows what was paid and when, and no id. A bare number is an invoice first.
@@ -207,29 +161,6 @@ QVector<FindHit> PaymentsPage::amountHits(const QString& text) const
     hit.detail = filterFor(filter, formatter().language());
     hit.by = tr("amount");
     return {hit};
-}
-
-// Asked only where nothing else was found: it takes longer than the others together.
-void PaymentsPage::findReference(const QString& text, std::function<void(const FindAnswer&)> then)
-{
-    constexpr int kShortestEnding = 3;
-    QVector<Query> queries{statement(sql::console::payments::findReference, {{u":reference"_s, text}})};
-    if (const QString ending = QString(text).remove(u'…'); ending.size() >= kShortestEnding)
-        queries << statement(sql::console::payments::findEnding,
-                             {{u":ending"_s, QString(u'%' + likeEscaped(ending))}, {u":short_id"_s, ending.toLower()}});
-    m_find = session()->ask(Lane::Inspector, queries, this, [then](const Answer& got) {
-        FindAnswer answer;
-        if (got.failed()) {
-            answer.problem = problemOf(*got.error).what;
-            return then(answer);
-        }
-        for (const Row& row : got.rows.front())
-            answer.hits << hitOf(row, knownAs(row.text(9)));
-        if (answer.hits.isEmpty())
-            for (const Row& row : got.rows.value(1))
-                answer.hits << hitOf(row, row.boolean(9) ? tr("invoice") : tr("payment ID"));
-        then(answer);
-    });
 }
 
 void PaymentsPage::retranslate()

@@ -27,11 +27,8 @@ private:
     void retranslate() override;
     void refreshRows() override;
 
-    static QString knownAs(const QString& code);
-    static FindHit hitOf(const Row& row, const QString& by);
     static FindHit refusalHit(const QString& key, const Row& row);
     QVector<FindHit> amountHits(const QString& text) const;
-    void findReference(const QString& text, std::function<void(const FindAnswer&)> then);
 
     quint64 m_find = 0;
 };

@@ -114,10 +114,11 @@ int ReconciliationPage::badge() const
 void ReconciliationPage::open(const QString& recordId)
 {
     const QString kind = recordId.section(u'/', 0, 0);
-    showTab(kind == u"file"_s      ? Tab::Files
-            : kind == u"payout"_s  ? Tab::Payouts
-            : kind == u"profile"_s ? Tab::Profiles
-                                   : Tab::Cases);
+    showTab(kind == u"file"_s       ? Tab::Files
+            : kind == u"proposal"_s ? Tab::Proposals
+            : kind == u"payout"_s   ? Tab::Payouts
+            : kind == u"profile"_s  ? Tab::Profiles
+                                    : Tab::Cases);
     current()->open(recordId.section(u'/', 1));
 }
 

@@ -46,7 +46,7 @@ void requestOfPayment(Session* session, const QString& act, const QString& opera
                                    {paid->cost.chargedMinor, paid->exponent, paid->currency},
                                    paid->cost.refundableMinor,
                                    paid->accountId,
-                                   paid->collectionAccountId},
+                                   paid->toAccountId},
                                   over, then);
                  });
 }

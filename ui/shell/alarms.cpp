@@ -385,7 +385,7 @@ AlarmPlace placeOf(const Alarm& alarm)
     if (alarm.kind == u"refund"_s)
         return {u"unknown"_s, u"tab:refunds"_s};
     if (alarm.kind == u"withdrawal"_s)
-        return alarm.subject == u"processing"_s ? AlarmPlace{u"transfers"_s, {}}
+        return alarm.subject == u"processing"_s ? AlarmPlace{u"withdrawals"_s, {}}
                                                 : AlarmPlace{u"unknown"_s, u"tab:withdrawals"_s};
     if (alarm.kind == u"unknown"_s || alarm.kind == u"restore"_s)
         return {u"unknown"_s, {}};

@@ -24,7 +24,7 @@ struct FindHit {
     QString amount; // "1,000.00 TRY"
     QString detail; // "shop · key shop-45982 · 14:07:09"
     QString by;     // what matched: "operation", "invoice", "key"
-    DeskPage* page = nullptr; // the one that found it; set by the find field
+    QString pageId = {}; // that opens it; by default the one that found it
 };
 
 struct FindAnswer {

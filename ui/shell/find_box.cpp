@@ -167,7 +167,8 @@ void FindBox::take(const QString& text, int page, const FindAnswer& answer)
         return;
     m_answers[page] = answer;
     for (FindHit& hit : m_answers[page]->hits)
-        hit.page = m_pages.at(page);
+        if (hit.pageId.isEmpty())
+            hit.pageId = m_pages.at(page)->id();
     if (std::all_of(m_answers.cbegin(), m_answers.cend(), [](const auto& one) { return one.has_value(); }))
         showAnswer();
 }
@@ -206,9 +207,7 @@ void FindBox::pick(int row)
     m_results->hide();
     m_looked.clear();
     m_field->clear();
-    Q_EMIT opening(hit.page);
-    hit.page->open(hit.id);
-    hit.page->focusContent();
+    Q_EMIT chosen(hit.pageId, hit.id);
 }
 
 bool FindBox::eventFilter(QObject* watched, QEvent* event)
@@ -254,7 +253,6 @@ void FindBox::retranslate()
 {
     m_field->setPlaceholderText(tr("Search ID, key, invoice, customer, amount, account"));
     m_field->setAccessibleName(tr("Search"));
-    m_field->setTrailing(u"Ctrl+K"_s);
 }
 
 void FindBox::changeEvent(QEvent* event)

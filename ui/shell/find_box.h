@@ -52,7 +52,7 @@ public:
 
 Q_SIGNALS:
     void left(); // by Esc in an empty field
-    void opening(tekil::ui::DeskPage* page); // a record that was found, before it is shown there
+    void chosen(const QString& pageId, const QString& recordId);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -14,9 +14,9 @@ namespace {
 
 QStringList pageIds()
 {
-    return u"getting-started role-support role-operations role-finance role-auditor role-admin overview unknown "
+    return u"getting-started role-support role-operations role-finance role-auditor role-admin overview inbox unknown "
            u"approvals "
-           "reconciliation settlement profiles payments refunds accounts disputes transfers messages customers "
+           "reconciliation settlement profiles record payments refunds accounts disputes transfers messages customers "
            u"engines metrics insights handover days reports audit setup workspace"_s.split(u' ');
 }
 
@@ -38,7 +38,8 @@ QString headingOf(const QString& markdown)
 
 QString helpMarkdown(const QString& page)
 {
-    QFile file(u":/help/%1.%2.md"_s.arg(page, formatter().language() == Language::Turkish ? u"tr"_s : u"en"_s));
+    QFile file(u":/help/%1.%2.md"_s.arg(page == u"withdrawals" ? u"transfers"_s : page,
+                                        formatter().language() == Language::Turkish ? u"tr"_s : u"en"_s));
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 

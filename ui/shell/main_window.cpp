@@ -166,8 +166,23 @@ void MainWindow::makePage(int index)
     QTimer::singleShot(0, m_frame, [this, index] { makePage(index + 1); });
 }
 
+// The top bar has a search field, and so may a page.
+void MainWindow::connectSearch()
+{
+    for (FindBox* box : m_frame->findChildren<FindBox*>()) {
+        for (DeskPage* page : std::as_const(m_pages))
+            if (page->finds())
+                box->addPage(page);
+        connect(box, &FindBox::chosen, this, [this](const QString& pageId, const QString& recordId) {
+            openRecord(pageId, recordId);
+            m_page->focusContent();
+        });
+    }
+}
+
 void MainWindow::begin()
 {
+    connectSearch();
     fillRail();
     m_stack->setCurrentWidget(m_frame);
     m_signIn->setEnabled(true);
@@ -182,7 +197,7 @@ void MainWindow::begin()
     showPage(m_page->id());
     showStanding();
     if (!m_openFirst.isEmpty())
-        openRecord(page(u"record"_s) ? u"record"_s : u"payments"_s, std::exchange(m_openFirst, {}));
+        openRecord(u"record"_s, std::exchange(m_openFirst, {}));
 }
 
 void MainWindow::lock()
@@ -283,7 +298,6 @@ QWidget* MainWindow::buildFrame()
             busy->stopJob();
     });
     connect(m_top->findBox(), &FindBox::left, this, [this] { m_page->focusContent(); });
-    connect(m_top->findBox(), &FindBox::opening, this, [this](DeskPage* page) { lead(page->id(), {}); });
     connect(m_top->backButton(), &IconButton::clicked, this, &MainWindow::goBack);
     connect(m_top->forwardButton(), &IconButton::clicked, this, &MainWindow::goForward);
     connect(m_top, &TopBar::personMenuRequested, this, &MainWindow::showPersonMenu);
@@ -337,8 +351,6 @@ void MainWindow::addPage(DeskPage* page)
     m_pageStack->addWidget(page);
     if (QWidget* inspector = page->inspector())
         m_inspectorStack->addWidget(inspector);
-    if (page->finds())
-        m_top->findBox()->addPage(page);
     connectPage(page);
 }
 

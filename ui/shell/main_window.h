@@ -80,6 +80,7 @@ private:
     void showFirstRun();
     void enter(Session* session);
     void makePage(int index);
+    void connectSearch();
     void begin();
     void unlock();
     void leave();

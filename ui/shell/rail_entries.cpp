@@ -18,21 +18,21 @@ struct EntrySpec {
     Icon icon = Icon::None;
 };
 
-constexpr std::array kEntries{EntrySpec{0, u"overview", u"support operations finance auditor admin"},
-                              EntrySpec{1, u"inbox", u"operations finance"},
-                              EntrySpec{1, u"unknown", u"operations finance"},
-                              EntrySpec{1, u"approvals", u"operations finance admin"},
-                              EntrySpec{2, u"payments refunds transfers withdrawals disputes",
-                                        u"support operations finance auditor",
-                                        QT_TRANSLATE_NOOP("RailEntries", "Transactions"), Icon::Payments},
-                              EntrySpec{2, u"customers", u"support operations"},
-                              EntrySpec{2, u"accounts", u"support operations finance auditor"},
-                              EntrySpec{3, u"reconciliation days reports insights", u"operations finance auditor",
-                                        QT_TRANSLATE_NOOP("RailEntries", "Books"), Icon::Reconciliation},
-                              EntrySpec{3, u"metrics engines messages", u"operations admin",
-                                        QT_TRANSLATE_NOOP("RailEntries", "Metrics"), Icon::Metrics},
-                              EntrySpec{4, u"setup", u"admin"},
-                              EntrySpec{4, u"audit", u"auditor admin"}};
+constexpr std::array kEntries{
+    EntrySpec{0, u"overview", u"support operations finance auditor admin"},
+    EntrySpec{1, u"inbox handover", u"operations finance", QT_TRANSLATE_NOOP("RailEntries", "Inbox"), Icon::Import},
+    EntrySpec{1, u"unknown", u"operations finance"},
+    EntrySpec{1, u"approvals", u"operations finance admin"},
+    EntrySpec{2, u"payments refunds transfers withdrawals disputes", u"support operations finance auditor",
+              QT_TRANSLATE_NOOP("RailEntries", "Transactions"), Icon::Payments},
+    EntrySpec{2, u"customers", u"support operations"},
+    EntrySpec{2, u"accounts", u"support operations finance auditor"},
+    EntrySpec{3, u"reconciliation days reports insights", u"operations finance auditor",
+              QT_TRANSLATE_NOOP("RailEntries", "Books"), Icon::Reconciliation},
+    EntrySpec{3, u"metrics engines messages", u"operations admin", QT_TRANSLATE_NOOP("RailEntries", "Metrics"),
+              Icon::Metrics},
+    EntrySpec{4, u"setup", u"admin"},
+    EntrySpec{4, u"audit", u"auditor admin"}};
 
 RailEntry entryOf(const QVector<DeskPage*>& pages)
 {

@@ -2,6 +2,7 @@
 #include "ui/shell/top_bar.h"
 
 #include "ui/shell/find_box.h"
+#include "ui/widgets/inputs/field.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/theme/state_shape.h"
 
@@ -190,6 +191,7 @@ TopBar::TopBar(Session* session, Environment environment, const QString& place, 
     row->addWidget(m_forward);
     m_find->setMaximumWidth(px(440));
     m_find->setMinimumWidth(px(160));
+    m_find->field()->setTrailing(QStringLiteral("Ctrl+K"));
     row->addWidget(m_find, 3);
     row->addStretch(1);
     row->addWidget(m_day);

@@ -6,7 +6,7 @@ select r.request_id::text, r.kind, r.object_id, r.state, r.version, r.effect_has
        (select count(*) from console.action_request o
          where o.requested_by = r.requested_by and o.created_at > r.created_at - interval '1 day' and o.created_at <= r.created_at),
        exists (select from console.engine_instance e where e.state = 'running' and 'actions' = any (e.roles)), r.facts::text,
-       to_jsonb(console.payment_cost(r.operation_id))::text, r.payment_status,
+       console.payment_summary(r.operation_id)::text, r.payment_status,
        console.outcome_evidence(case when r.kind in ('resolve_refunded', 'resolve_not_refunded') then r.object_id::uuid
                                      else coalesce(r.withdrawal_id, r.operation_id) end)::text, r.is_returned
   from console.action_request r where r.request_id = :request_id::uuid

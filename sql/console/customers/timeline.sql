@@ -1,5 +1,6 @@
--- A page of a customer's timeline.
-select e.id, e.kind, e.sort_us, e.at_us, e.link, e.status, e.amount_minor, e.currency, e.exponent, e.reference, e.idempotency_key, e.detail
+-- A page of a customer's timeline. A payment or dispute has its row of console.record.
+select e.id, e.kind, e.sort_us, e.at_us, e.link, e.status, e.amount_minor, e.currency, e.exponent, e.reference, e.idempotency_key, e.detail,
+       case when e.kind in ('payment', 'dispute') then (select to_jsonb(r)::text from console.record r where r.record_id = right(e.link, 36)::uuid) end
   from console.customer_timeline(:anchor, :start_us::bigint, :goes_back::boolean, :limit::bigint) e
  where true
 {{after}}

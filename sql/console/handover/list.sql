@@ -3,15 +3,15 @@ select h.id, h.kind, h.record_id, h.opened_us, h.closed_us, h.status, h.subject,
        case when h.kind = 'note' then n.written_by
             else (select t.taken_by from console.desk_item t where t.kind = h.desk_kind and t.object_id = h.desk_id) end,
        n.note, n.written_by
-  from (select w.kind || '/' || w.item_id as id, w.kind, w.record_id,
+  from (select w.kind || '/' || w.item_id as id, w.kind, case w.kind when 'refund' then w.item_id else w.record_id end as record_id,
                (extract(epoch from coalesce(w.opened_at, w.closed_at)) * 1000000)::bigint as opened_us,
                (extract(epoch from w.closed_at) * 1000000)::bigint as closed_us, w.status, w.subject, w.facts, w.amount_minor, w.currency,
                w.desk_kind, w.desk_id, null::bigint as note_id
           from console.handover(timestamptz 'epoch' + interval '1 microsecond' * :since_us::bigint) w
         union all
         select 'note/' || x.note_id, 'note', x.object_id, x.at_us, null, x.kind,
-               case x.kind when 'payment' then (select p.invoice_id from console.payment p
-                                                 where p.operation_id = case x.kind when 'payment' then x.object_id::uuid end) end,
+               (select r.reference from console.record r
+                 where r.record_id = case when x.kind in ('payment', 'refund', 'withdrawal', 'dispute') then x.object_id::uuid end),
                null, null, null, x.kind, x.object_id, x.note_id
           from console.note x where x.at >= timestamptz 'epoch' + interval '1 microsecond' * :since_us::bigint) h
   left join lateral (select x.note, x.written_by from console.note x

@@ -9,7 +9,7 @@ select page.*
 select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p.created_us, p.invoice_id, p.idempotency_key,
        p.merchant, p.customer_id, p.provider, p.account_id, p.payment_type,
        exists (select from console.payment_request r where r.is_open and r.operation_id = p.operation_id),
-       case when p.may_cost_otherwise then to_jsonb(console.payment_cost(p.operation_id))::text end,
+       case when p.may_cost_otherwise then console.payment_summary(p.operation_id)::text end,
        case when p.stage in ('AwaitingCustomer', 'Authorized') then (
            select coalesce(s.authorized_until_us, s.page_expires_us) from console.staged_payment s where s.operation_id = p.operation_id) end
   from console.payment p
@@ -163,23 +163,23 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ hint type
    || jsonb_build_object('type', :type::text)
 --@ where amount_over
-   and p.amount_minor > :amount_over::numeric * 10::numeric ^ p.exponent
+   and coalesce(p.captured_minor, p.amount_minor) > :amount_over::numeric * 10::numeric ^ p.exponent
 --@ hint amount_over
    || jsonb_build_object('amount_over', :amount_over::numeric)
 --@ where amount_from
-   and p.amount_minor >= :amount_from::numeric * 10::numeric ^ p.exponent
+   and coalesce(p.captured_minor, p.amount_minor) >= :amount_from::numeric * 10::numeric ^ p.exponent
 --@ hint amount_from
    || jsonb_build_object('amount_from', :amount_from::numeric)
 --@ where amount_under
-   and p.amount_minor < :amount_under::numeric * 10::numeric ^ p.exponent
+   and coalesce(p.captured_minor, p.amount_minor) < :amount_under::numeric * 10::numeric ^ p.exponent
 --@ hint amount_under
    || jsonb_build_object('amount_under', :amount_under::numeric)
 --@ where amount_to
-   and p.amount_minor <= :amount_to::numeric * 10::numeric ^ p.exponent
+   and coalesce(p.captured_minor, p.amount_minor) <= :amount_to::numeric * 10::numeric ^ p.exponent
 --@ hint amount_to
    || jsonb_build_object('amount_to', :amount_to::numeric)
 --@ where amount
-   and p.amount_minor = :amount::numeric * 10::numeric ^ p.exponent
+   and :amount::numeric * 10::numeric ^ p.exponent in (p.amount_minor, p.captured_minor)
 --@ hint amount
    || jsonb_build_object('amount', :amount::numeric)
 --@ where created_from

@@ -66,9 +66,12 @@ class ApprovalsTest : public ConsoleTest {
     }
     static RequestDialog* askFor(MainWindow* window, const QString& kind)
     {
-        Button* button = inspector(window)->acts()->button(kind);
-        [&] { QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), kWait); }();
-        QTest::mouseClick(button, Qt::LeftButton);
+        if (Button* button = inspector(window)->acts()->button(kind)) {
+            [&] { QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), kWait); }();
+            QTest::mouseClick(button, Qt::LeftButton);
+        } else {
+            chooseFrom(inspector(window)->acts()->button(u"resolve"_s), kind);
+        }
         return openDialog<RequestDialog>();
     }
     static void fill(RequestDialog* dialog, const QString& amount)

@@ -500,8 +500,8 @@ private Q_SLOTS:
         detail()->ledger()->select(detail()->entries()->recordId(0));
         detail()->ledger()->mainView()->setFocus();
         QTest::keyClick(detail()->ledger()->mainView(), Qt::Key_Return);
-        QCOMPARE(m_window->page()->id(), u"payments"_s);
-        auto* inspector = static_cast<payments::PaymentInspector*>(m_window->page()->inspector());
+        QCOMPARE(m_window->page()->id(), u"record"_s);
+        const auto* inspector = recordIn(m_window);
         QTRY_VERIFY_WITH_TIMEOUT(inspector->record(), kWait);
         QCOMPARE(inspector->recordId(), payment);
         // Money that was funded belongs to no payment.
@@ -561,7 +561,7 @@ private Q_SLOTS:
         QCOMPARE(hold(0, u"outcome"_s), u"refund Processing"_s);
         detail()->reservations()->select(detail()->reservations()->model()->recordId(0));
         QTest::keyClick(detail()->reservations()->mainView(), Qt::Key_Return);
-        auto* inspector = static_cast<payments::PaymentInspector*>(m_window->page()->inspector());
+        const auto* inspector = recordIn(m_window);
         QTRY_VERIFY_WITH_TIMEOUT(inspector && inspector->record(), kWait);
         QCOMPARE(inspector->recordId(), payment);
     }

@@ -220,7 +220,7 @@ private Q_SLOTS:
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 2, kWait);
         QTest::mouseClick(panel()->detail()->acts()->button(u"payment"_s), Qt::LeftButton);
-        const auto* inspector = qobject_cast<payments::PaymentInspector*>(m_console->window()->page()->inspector());
+        const auto* inspector = recordIn(m_console->window());
         QTRY_VERIFY_WITH_TIMEOUT(inspector && inspector->record(), kWait);
         const TimelineEvent last = payments::timelineOf(*inspector->record(), payments::TimelineKind::Summary).back();
         QCOMPARE(last.text, u"operations1 discarded webhook payment.completed"_s);

@@ -8,7 +8,6 @@
 #include "ui/records/payments/customer_words.h"
 #include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/recovery/risk_line.h"
 #include "ui/widgets/panels/inspector_header.h"
 #include "ui/widgets/tables/record_view.h"
 
@@ -132,9 +131,7 @@ private Q_SLOTS:
         settle();
         QCOMPARE(customer, QString(u"payment/"_s + id));
         for (const QString& text : {id.right(8), u"55888155"_s, u"174 TL"_s}) {
-            QVector<FindHit> hits;
-            page->find(text, [&hits](const FindAnswer& answer) { hits = answer.hits; });
-            settle();
+            const QVector<FindHit> hits = search(m_window, text, u"record"_s) + search(m_window, text, u"payments"_s);
             QVERIFY2(hits.size() == 1, qPrintable(text));
             if (text.endsWith(u"TL"_s)) {
                 page->open(hits.front().id);
@@ -188,21 +185,6 @@ private Q_SLOTS:
         top();
         QVERIFY(page->model()->isPending(0));
         QVERIFY(margin() != unmarked);
-    }
-
-    void theAmountAtRiskKeepsItsHeightWithMoreCurrencies()
-    {
-        recovery::RiskLine line;
-        recovery::UnknownReading reading;
-        reading.isRead = true;
-        const int height = line.heightForWidth(750);
-        for (const QString& currency : {u"TRY"_s, u"EUR"_s, u"USD"_s, u"GBP"_s}) {
-            reading.all.money.add({123'456, 2, currency});
-            reading.ages.front() = reading.all;
-            line.setReading(reading);
-            QCOMPARE(line.heightForWidth(750), height);
-            QVERIFY(line.toolTip().contains(u"1,234.56 "_s + currency));
-        }
     }
 
     void anActionButtonLeavesTheFocusInTheList()

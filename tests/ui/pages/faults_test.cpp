@@ -95,7 +95,7 @@ private Q_SLOTS:
     {
         QFETCH(int, fault);
         MainWindow* window = signIn(u"finance1"_s);
-        recovery::PaymentsPanel* unknown = WholeConsole::unknown(window)->payments();
+        ListPage* unknown = WholeConsole::unknown(window);
         actions::RequestDetail* request = WholeConsole::approvals(window)->detail();
         QTRY_VERIFY_WITH_TIMEOUT(request->record() && request->approveButton()->isEnabled(), kWait);
         window->showPage(u"unknown"_s);
@@ -125,14 +125,14 @@ private Q_SLOTS:
         QCOMPARE(unknown->model()->rowCount(), 5);
         QVERIFY(imageOf(*unknown->table()->mainView()->viewport()) != fresh); // hatched
         QVERIFY2(unknown->statusParts().front().contains(u"as of"_s), qPrintable(unknown->statusParts().front()));
-        for (const QString& act : {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s, u"charged"_s, u"notCharged"_s}) {
+        for (const QString& act : {u"ask"_s, u"note"_s, u"take"_s, u"resolve"_s, u"more"_s}) {
             QVERIFY2(!unknown->acts()->button(act)->isEnabled(), qPrintable(act));
             QCOMPARE(unknown->acts()->button(act)->accessibleDescription(),
                      u"Not connected. Actions are unavailable."_s);
         }
         QVERIFY(request->record() && !request->approveButton()->isEnabled() && !request->rejectButton()->isEnabled());
         QVERIFY2(request->footNote().startsWith(u"Not connected"_s), qPrintable(request->footNote()));
-        QVERIFY(payment->record() && !payment->acts()->button(u"resolve_charged"_s)->isEnabled());
+        QVERIFY(payment->record() && !payment->acts()->button(u"resolve"_s)->isEnabled());
 
         // Another row is chosen now: what was read of the first one is not told of it.
         const QString other = unknown->model()->recordId(1);

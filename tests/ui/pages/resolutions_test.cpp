@@ -21,10 +21,13 @@ class ResolutionsTest : public QObject {
     Q_OBJECT
 
     // Fills in the form that the button opens, and has the request approved and executed.
-    static void requestAndApprove(WholeConsole& console, Button* button)
+    static void requestAndApprove(WholeConsole& console, Button* button, const QString& entry = {})
     {
         QTRY_VERIFY_WITH_TIMEOUT(button->isVisible() && button->isEnabled(), kWait);
-        button->click();
+        if (entry.isEmpty())
+            button->click();
+        else
+            chooseFrom(button, entry);
         auto* form = button->window()->findChild<actions::RequestDialog*>();
         QVERIFY(form);
         QTRY_VERIFY_WITH_TIMEOUT(form->reasonCodeField()->count() > 1, kWait);
@@ -57,11 +60,11 @@ private Q_SLOTS:
         const auto [page, filter] = placeOf(alarm);
         window->showPage(page);
         window->page()->showFiltered(filter);
-        recovery::RefundsPanel* refunds = WholeConsole::unknown(window)->refunds();
-        QTRY_COMPARE_WITH_TIMEOUT(refunds->count(), 1, kWait);
+        const ListPage* refunds = WholeConsole::unknown(window);
+        QTRY_COMPARE_WITH_TIMEOUT(refunds->model()->rowCount(), 1, kWait);
         refunds->table()->select(QString::fromStdString(console.sql("select refund_id from tekil.refund")));
-        requestAndApprove(console, refunds->acts()->button(u"resolve_refunded"_s));
-        QTRY_COMPARE_WITH_TIMEOUT(refunds->count(), 0, kWait);
+        requestAndApprove(console, recordIn(window)->acts()->button(u"resolve"_s), u"resolve_refunded"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(refunds->model()->rowCount(), 0, kWait);
         QCOMPARE(console.sql("select status from tekil.refund"), "Completed"s);
     }
 

@@ -44,7 +44,7 @@ class RolesTest : public ConsoleTest {
                               + login.toStdString() + "'");
     }
     // Note, take, ask, ask for a resolution, hand over: from the list to the last row.
-    void workThrough(recovery::PaymentsPanel* page, const QString& login)
+    void workThrough(ListPage* page, const QString& login)
     {
         QWidget* list = page->table()->mainView();
         // The list has the focus again, as a desktop gives it back when a form closes.
@@ -68,9 +68,7 @@ class RolesTest : public ConsoleTest {
         QTRY_VERIFY_WITH_TIMEOUT(isReady(u"ask"_s), kWait);
         QTest::keyClick(list, Qt::Key_P);
         QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select count(*) from tekil.ask_now"), "1", kWait);
-        Q_EMIT page->inspectorWanted(false); // with the record open, its own buttons resolve it
-        QTRY_VERIFY_WITH_TIMEOUT(isReady(u"notCharged"_s) && page->acts()->button(u"notCharged"_s)->isVisible(), kWait);
-        QTest::mouseClick(page->acts()->button(u"notCharged"_s), Qt::LeftButton);
+        chooseFrom(recordIn(m_console->window())->acts()->button(u"resolve"_s), u"resolve_not_charged"_s);
         QPointer<actions::RequestDialog> form = openDialog<actions::RequestDialog>();
         QVERIFY(form);
         pick(form->reasonCodeField(), u"provider_answer"_s);
@@ -83,8 +81,7 @@ class RolesTest : public ConsoleTest {
         QCOMPARE(m_console->sql("select r.state || ' ' || o.login from tekil.action_request r join tekil.operator o on"
                                 " o.operator_id = r.requested_by where kind = 'resolve_not_charged'"),
                  "pending " + login.toStdString());
-        QTRY_VERIFY_WITH_TIMEOUT(isReady(u"handOver"_s), kWait);
-        QTest::mouseClick(page->acts()->button(u"handOver"_s), Qt::LeftButton);
+        chooseFrom(page->acts()->button(u"more"_s), u"Reassign"_s);
         auto* over = openDialog<recovery::HandOverDialog>();
         QVERIFY(over);
         pick(over->personField(), u"operations2"_s);
@@ -109,7 +106,7 @@ private Q_SLOTS:
         MainWindow* window = m_console->signIn(login);
         QCOMPARE(window->page()->id(), landing);
         window->showPage(u"unknown"_s);
-        recovery::PaymentsPanel* page = WholeConsole::unknown(window)->payments();
+        ListPage* page = WholeConsole::unknown(window);
         QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), 5, kWait);
         QTest::keyClick(page->table()->mainView(), Qt::Key_N);
         QCOMPARE(page->table()->currentId(), page->model()->recordId(0));
@@ -118,8 +115,8 @@ private Q_SLOTS:
         if (works)
             return workThrough(page, login);
         Q_EMIT page->inspectorWanted(false);
-        QTRY_VERIFY_WITH_TIMEOUT(page->acts()->button(u"charged"_s)->isVisible(), kWait);
-        for (const QString& act : {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s, u"charged"_s, u"notCharged"_s}) {
+        QTRY_VERIFY_WITH_TIMEOUT(page->acts()->button(u"resolve"_s)->isVisible(), kWait);
+        for (const QString& act : {u"ask"_s, u"note"_s, u"take"_s, u"resolve"_s, u"more"_s}) {
             const Button* button = page->acts()->button(act);
             QVERIFY2(button->isVisible() && !button->isEnabled(), qPrintable(act));
             QVERIFY2(button->accessibleDescription().contains(
@@ -166,8 +163,8 @@ private Q_SLOTS:
         detail->ledger()->select(detail->entries()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(detail->paymentButton()->isVisible(), kWait);
         QTest::mouseClick(detail->paymentButton(), Qt::LeftButton);
-        QCOMPARE(window->page()->id(), u"payments"_s);
-        const auto* record = static_cast<payments::PaymentInspector*>(window->page()->inspector());
+        QCOMPARE(window->page()->id(), u"record"_s);
+        const auto* record = recordIn(window);
         QTRY_VERIFY_WITH_TIMEOUT(record->record() && record->record()->operationId == payment, kWait);
         Button* reverse = record->acts()->button(u"reverse_payment"_s);
         QCOMPARE(reverse->isEnabled(), works);

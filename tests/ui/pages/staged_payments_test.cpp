@@ -40,9 +40,12 @@ class StagedPaymentsTest : public ConsoleTest {
         settle();
         return inspector;
     }
-    static actions::RequestDialog* fillIn(Button* button)
+    static actions::RequestDialog* fillIn(Button* button, const QString& entry = {})
     {
-        button->click();
+        if (entry.isEmpty())
+            button->click();
+        else
+            chooseFrom(button, entry);
         auto* form = openDialog<actions::RequestDialog>();
         pick(form->reasonCodeField(), u"other"_s);
         form->reasonField()->setPlainText(u"Ticket 7"_s);
@@ -127,9 +130,9 @@ private Q_SLOTS:
         seed.startStep(hold, "capture");
         seed.endStep(hold, "unknown");
         m_window = m_console->signInAt(u"unknown"_s, u"operations1"_s);
-        QTRY_COMPARE(WholeConsole::unknown(m_window)->payments()->model()->rowCount(), 1);
+        QTRY_COMPARE(WholeConsole::unknown(m_window)->model()->rowCount(), 1);
         m_window->showPage(u"payments"_s);
-        actions::RequestDialog* form = fillIn(inspect(hold)->acts()->button(u"resolve_not_charged"_s));
+        actions::RequestDialog* form = fillIn(inspect(hold)->acts()->button(u"resolve"_s), u"resolve_not_charged"_s);
         pick(form->evidenceKindField(), u"provider_statement"_s);
         form->evidenceField()->setPlainText(u"Letter 12"_s);
         QTRY_VERIFY(textsUnder(form).contains(u"The payment can be captured or canceled again."_s));

@@ -126,7 +126,7 @@ private Q_SLOTS:
         QVERIFY(payments::ticketSummaryOf(record()).contains(u"Adjustment: −77.01 TRY\nCharged: 700.00 TRY"_s));
         QCOMPARE(record().laterEntries.size(), 2);
         shootScreens(*m_window, u"truth-adjusted"_s);
-        inspector()->requestFor(QString::fromStdString(id), u"reverse_payment"_s);
+        inspector()->acts()->run(u"reverse_payment"_s);
         auto* form = m_window->findChild<actions::RequestDialog*>();
         QCOMPARE(form->amountField()->text(), u"700.00"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview(), kWait);
@@ -149,7 +149,7 @@ private Q_SLOTS:
     {
         const std::string id = m_console->seed().payment("Unknown", "77");
         openPayment(id);
-        inspector()->requestFor(QString::fromStdString(id), u"resolve_not_charged"_s);
+        inspector()->acts()->run(u"resolve_not_charged"_s);
         auto* form = m_window->findChild<actions::RequestDialog*>();
         const QSize size = form->size();
         pick(form->reasonCodeField(), u"not_in_statement"_s);

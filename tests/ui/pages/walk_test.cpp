@@ -236,10 +236,13 @@ class WalkTest : public ConsoleTest {
         QVERIFY2(m_complaints.isEmpty(), "see above");
     }
     template <class Dialog>
-    void lookAtDialog(Button* opens, const QString& where)
+    void lookAtDialog(Button* opens, const QString& where, const QString& entry = {})
     {
         QTRY_VERIFY_WITH_TIMEOUT(opens->isVisible() && opens->isEnabled(), kWait);
-        QTest::mouseClick(opens, Qt::LeftButton);
+        if (entry.isEmpty())
+            QTest::mouseClick(opens, Qt::LeftButton);
+        else
+            chooseFrom(opens, entry);
         QPointer<Dialog> dialog = openDialog<Dialog>();
         QVERIFY(dialog);
         settle();
@@ -350,17 +353,18 @@ private Q_SLOTS:
     void everyFormCanBeHeardReachedAndRead()
     {
         m_window = m_console->signIn(u"operations1"_s);
-        recovery::PaymentsPanel* unknown = WholeConsole::unknown(m_window)->payments();
+        ListPage* unknown = WholeConsole::unknown(m_window);
         QTRY_VERIFY_WITH_TIMEOUT(unknown->model()->rowCount() > 0, kWait);
         unknown->table()->select(unknown->model()->recordId(0));
         auto* inspector = static_cast<payments::PaymentInspector*>(unknown->inspector());
         QTRY_VERIFY_WITH_TIMEOUT(inspector->record(), kWait);
         lookAtDialog<recovery::NoteDialog>(unknown->acts()->button(u"note"_s), u"note"_s);
-        lookAtDialog<recovery::HandOverDialog>(unknown->acts()->button(u"handOver"_s), u"hand over"_s);
-        Q_EMIT unknown->inspectorWanted(false); // with the record open, its own buttons ask
-        lookAtDialog<actions::RequestDialog>(unknown->acts()->button(u"charged"_s), u"request"_s);
+        lookAtDialog<recovery::HandOverDialog>(unknown->acts()->button(u"more"_s), u"hand over"_s, u"Reassign"_s);
+        lookAtDialog<actions::RequestDialog>(inspector->acts()->button(u"resolve"_s), u"request"_s,
+                                             u"resolve_charged"_s);
         unknown->table()->mainView()->selectAll();
-        lookAtDialog<actions::RequestDialog>(unknown->acts()->button(u"charged"_s), u"bulk request"_s);
+        lookAtDialog<actions::RequestDialog>(unknown->acts()->button(u"resolve"_s), u"bulk request"_s,
+                                             u"The provider executed"_s);
         reconciliation::ReconciliationPage* page = reconciliationPage();
         reconciliation::CasesPanel* cases = page->cases();
         QTRY_VERIFY_WITH_TIMEOUT(cases->model()->rowCount() > 0, kWait);

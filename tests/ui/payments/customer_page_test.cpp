@@ -146,13 +146,13 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(events(), u"Case: Chargeback, Dispute, Refund, Payment, Payment"_s, kWait);
         QCOMPARE(m_window->page(), page());
         QVERIFY(!textsUnder(page()).contains(u"20418"_s));
-        for (const auto& [row, target] : {std::pair(0, u"reconciliation"_s), {1, u"disputes"_s}, {2, u"payments"_s}}) {
+        for (const auto& [row, target] : {std::pair(0, u"reconciliation"_s), {1, u"record"_s}, {2, u"record"_s}}) {
             m_window->showPage(u"customers"_s);
             page()->table()->select(page()->model()->recordId(row));
             QTest::keyClick(page()->table()->mainView(), Qt::Key_Return);
             QCOMPARE(m_window->page()->id(), target);
         }
-        QCOMPARE(m_window->page()->place().record.toStdString(), first);
+        QCOMPARE(m_window->page()->place().record.toStdString(), m_console->sql("select refund_id from tekil.refund"));
     }
 
     void walletsDebtsAndErasure()
@@ -174,7 +174,7 @@ private Q_SLOTS:
             QCOMPARE(found(id), u"Customer C-20418 shop;"_s);
         open("payment/" + unnamed);
         QCOMPARE(events().section(u", "_s, 1), u"Withdrawal, Transfer out, Payment, Payment, Debt, Wallet opened"_s);
-        QCOMPARE(page()->summary()->wallets()->lines().value(0).text,
+        QCOMPARE(page()->summary()->wallets()->links().value(0).text,
                  u"Wallet 101: 8,999,997.00 TRY available · owes 12.50 TRY"_s);
         shootScreens(*m_window, u"customer-wallet"_s);
 

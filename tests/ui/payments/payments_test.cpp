@@ -187,7 +187,7 @@ private Q_SLOTS:
         signIn();
         const auto found = [this](const QString& text) {
             std::optional<FindAnswer> answer;
-            page()->find(text, [&](const FindAnswer& got) { answer = got; });
+            m_window->page(u"record"_s)->find(text, [&](const FindAnswer& got) { answer = got; });
             [&] { QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), kWait); }();
             return answer.value_or(FindAnswer{});
         };
@@ -302,8 +302,9 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(m_window->topBar()->findBox()->results()->count(), 2, kWait); // with its customer
         shootScreens(*m_window, u"find"_s);
         QTest::keyClick(field, Qt::Key_Return);
-        QTRY_VERIFY_WITH_TIMEOUT(inspector()->record() && inspector()->recordId() == id, kWait);
-        QVERIFY(page()->table()->isAncestorOf(QApplication::focusWidget()));
+        QTRY_VERIFY_WITH_TIMEOUT(recordIn(m_window)->record() && recordIn(m_window)->recordId() == id, kWait);
+        QCOMPARE(m_window->page()->id(), u"record"_s);
+        QVERIFY(m_window->page()->isAncestorOf(QApplication::focusWidget()));
     }
 
     void enterAsksAgainForWhatWasNotThere()
@@ -316,7 +317,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->topBar()->findBox()->results()->notice().isEmpty(), kWait);
         const QString id = QString::fromStdString(m_console->seed().payment("Completed", "99"));
         QTest::keyClick(field, Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(inspector()->recordId(), id, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(recordIn(m_window)->recordId(), id, kWait);
     }
 
     // A record that nobody sees is not read at every change, and is up to date when it is seen again.
@@ -426,14 +427,14 @@ private Q_SLOTS:
         m_console->seed().payment("Unknown", "2");
         signIn(u"support1"_s);
         std::optional<FindAnswer> answer;
-        page()->find(u"bank-77"_s, [&](const FindAnswer& got) { answer = got; });
+        m_window->page(u"record"_s)->find(u"bank-77"_s, [&](const FindAnswer& got) { answer = got; });
         QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), kWait);
         QCOMPARE(answer->hits.size(), 1);
         QCOMPARE(answer->hits.front().id, id);
         QCOMPARE(answer->hits.front().by, u"provider reference"_s);
         type(u"reference:bank-77"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 1, kWait);
-        // A refund of it leads to it, by its own id and by what the provider calls it.
+        // A refund is found by its own id and by what the provider calls it.
         const QString refund = u"019cbdae-17be-7d51-84cb-0000000000aa"_s;
         m_console->sql("insert into tekil.refund (refund_id, operation_id, merchant_id, provider_id, account_id, "
                        "amount_minor, currency, requested_by, status, provider_reference, created_at, updated_at, "
@@ -441,17 +442,17 @@ private Q_SLOTS:
                        + refund.toStdString() + "', p.operation_id, p.merchant_id, p.provider_id, p.account_id, 100, "
                        + "p.currency, 'shop', 'Completed', 'bank-r1', now(), now(), now() from tekil.payment p "
                        + "where p.operation_id = '" + id.toStdString() + "'");
-        // So does a key that was refused since this payment had paid the invoice.
+        // A key that was refused because the invoice was paid finds the payment.
         m_console->sql("insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, facts) values "
                        "(2, 'shop-again', gen_random_uuid(), 'refused', jsonb_build_object('code', "
                        "'duplicate-operation', 'firstOperationId', '"
                        + id.toStdString() + "'))");
         for (const QString& name : {refund, u"bank-r1"_s, u"shop-again"_s}) {
             answer.reset();
-            page()->find(name, [&](const FindAnswer& got) { answer = got; });
+            m_window->page(u"record"_s)->find(name, [&](const FindAnswer& got) { answer = got; });
             QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), kWait);
             QCOMPARE(answer->hits.size(), 1);
-            QCOMPARE(answer->hits.front().id, id);
+            QCOMPARE(answer->hits.front().id, name == u"shop-again" ? id : refund);
         }
     }
 

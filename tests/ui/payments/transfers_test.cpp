@@ -2,16 +2,15 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "ui/actions/request_detail.h"
+#include "ui/inbox/inbox_filter.h"
 #include "ui/ledger/account_detail.h"
 #include "ui/reconciliation/cases/case_detail.h"
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/operation/link_list.h"
 #include "ui/records/payments/payment_timeline.h"
 #include "ui/records/recovery/work_dialogs.h"
-#include "ui/records/transfers/link_list.h"
-#include "ui/recovery/unknown_filter.h"
 #include "ui/reports/report.h"
-#include "ui/transfers/transfers_page.h"
 #include "ui/widgets/text/format.h"
 
 #include <QComboBox>
@@ -69,10 +68,10 @@ class TransfersTest : public ConsoleTest {
     }
 
     static QString link(const std::string& id) { return u"withdrawal/"_s + QString::fromStdString(id); }
-    transfers::TransfersPage* openTransfers(const QString& login)
+    ListPage* openWithdrawals(const QString& login)
     {
-        m_window = m_console->signInAt(u"transfers"_s, login);
-        return static_cast<transfers::TransfersPage*>(m_window->page());
+        m_window = m_console->signInAt(u"withdrawals"_s, login);
+        return static_cast<ListPage*>(m_window->page());
     }
     static QString columnText(const RecordModel* model, const QString& column)
     {
@@ -82,23 +81,18 @@ class TransfersTest : public ConsoleTest {
             cells << model->index(row, model->columnOf(column)).data().toString();
         return cells.join(u'|');
     }
-    static QString found(DeskPage* page, const QString& text)
+    QString found(const QString& text) const
     {
         QStringList titles;
-        page->find(text, [&titles](const FindAnswer& answer) {
-            for (const FindHit& hit : answer.hits)
-                titles << hit.title + u" by "_s + hit.by;
-            if (!answer.problem.isEmpty())
-                titles << answer.problem;
-        });
-        settle();
+        for (const FindHit& hit : search(m_window, text, u"record"_s))
+            titles << hit.title + u" by "_s + hit.by;
         return titles.join(u'|');
     }
-    static QString history(const transfers::MovementDetail* detail)
+    static QString history(const payments::PaymentInspector* detail)
     {
         payments::PaymentRecord record{};
         record.provider = u"bank"_s;
-        record.events = detail->events();
+        record.events = detail->record().value_or(record).events;
         QStringList lines;
         for (const TimelineEvent& event : payments::timelineOf(record, payments::TimelineKind::History))
             lines << event.text;
@@ -121,8 +115,7 @@ private Q_SLOTS:
         withdraw("W4", 400'000);
         transfer("T1", 5'000);
         transfer("T2", 9'000'000'000);
-        transfers::TransfersPage* page = openTransfers(u"finance1"_s);
-        transfers::MovementPanel* list = page->withdrawals();
+        ListPage* list = openWithdrawals(u"finance1"_s);
         QCOMPARE(columnText(list->model(), u"state"_s), u"Awaiting approval|Unknown|Returned|Completed"_s);
         for (const auto& [filter, references] :
              {std::pair(u"state:awaiting_approval"_s, u"W4"_s),
@@ -137,12 +130,12 @@ private Q_SLOTS:
             QCOMPARE(list->filterField()->error() + columnText(list->model(), u"reference"_s), references);
             QVERIFY(!list->model()->hasFailed());
         }
-        for (const QString& filter : {u"invoice:1"_s, u"state:refunded"_s, u"metadata.order:"_s}) {
+        for (const QString& filter : {u"customer:1"_s, u"state:refunded"_s, u"metadata.order:"_s}) {
             typeInto(list->filterField(), filter);
             QVERIFY(!list->filterField()->error().isEmpty());
         }
-        page->tabs()->setCurrentIndex(1);
-        QCOMPARE(columnText(page->transfers()->model(), u"state"_s), u"Failed|Completed"_s);
+        m_window->showPage(u"transfers"_s);
+        QCOMPARE(columnText(static_cast<ListPage*>(m_window->page())->model(), u"state"_s), u"Failed|Completed"_s);
     }
 
     void aReturnedWithdrawalShowsItsHistoryAndLinks()
@@ -150,10 +143,10 @@ private Q_SLOTS:
         const std::string id = withdraw("W1", 10'000, "captured");
         m_console->settlement().file("friday.csv", {{"withdrawal", id, "po-W1", -10'000}});
         bankReturns(id);
-        transfers::TransfersPage* page = openTransfers(u"finance1"_s);
+        ListPage* page = openWithdrawals(u"finance1"_s);
         page->open(link(id));
         settle();
-        const transfers::MovementDetail* detail = page->withdrawals()->detail();
+        const payments::PaymentInspector* detail = recordIn(m_window);
         for (const QString& text : {u"ba_main"_s, u"account_closed"_s, u"order: O-W1"_s, u"friday.csv"_s,
                                     u"From account 101"_s, u"withdrawal.returned"_s, u"returned HTTP 200"_s})
             QVERIFY2(textsUnder(detail).contains(text), qPrintable(text));
@@ -161,14 +154,14 @@ private Q_SLOTS:
                  qPrintable(history(detail)));
         QVERIFY(history(detail).endsWith(u"Returned by the bank"_s));
 
-        const transfers::RelatedRecord message = detail->links()->links().back();
-        Q_EMIT detail->links()->recordWanted(message.page, message.record);
+        const RelatedRecord message = detail->findChild<LinkList*>()->links().back();
+        Q_EMIT detail->findChild<LinkList*>()->recordWanted(message.page, message.record);
         settle();
         QVERIFY(textsUnder(m_window->page()->inspector()).contains(u"W1"_s));
         for (auto* each : m_window->page()->inspector()->findChildren<ActionBar*>())
             if (each->isVisible())
                 each->button(u"payment"_s)->click();
-        QCOMPARE(m_window->page()->id(), u"transfers"_s);
+        QCOMPARE(m_window->page()->place().record.toStdString(), id);
     }
 
     void aSearchListsEachMatchOnceWithTheExactOneFirst()
@@ -179,11 +172,10 @@ private Q_SLOTS:
         sql("insert into tekil.key_event (merchant_id, idempotency_key, kind, facts) values "
             "(1, 'second', 'refused', jsonb_build_object('firstOperationId', '"
             + first + "'))");
-        transfers::TransfersPage* page = openTransfers(u"support1"_s);
-        QCOMPARE(found(page, u"R"_s),
-                 u"Withdrawal R by reference|Withdrawal R2 by reference|Transfer R1 by reference"_s);
-        QCOMPARE(found(page, u"second"_s), u"Transfer R1 by already used this key's reference"_s);
-        QCOMPARE(found(page, u"R_"_s), QString());
+        openWithdrawals(u"support1"_s);
+        QCOMPARE(found(u"R"_s), u"Withdrawal R by reference|Withdrawal R2 by reference|Transfer R1 by reference"_s);
+        QCOMPARE(found(u"second"_s), u"Transfer R1 by duplicated by this key"_s);
+        QCOMPARE(found(u"R_"_s), QString());
     }
 
     void supportFindsThemButSeesNoCustomerData()
@@ -191,12 +183,12 @@ private Q_SLOTS:
         const std::string paid = withdraw("W1", 10'000, "captured");
         withdraw("W2", 400'000);
         transfer("T1", 5'000);
-        transfers::TransfersPage* page = openTransfers(u"support1"_s);
-        QCOMPARE(found(page, u"key-T1"_s), u"Transfer T1 by idempotency key"_s);
-        QCOMPARE(found(page, u"po-W1"_s), u"Withdrawal W1 by reference"_s);
-        QCOMPARE(found(page, QString::fromStdString(paid)), u"Withdrawal W1 by ID"_s);
-        QCOMPARE(found(page, u"O-W1"_s), QString());
-        QCOMPARE(columnText(page->withdrawals()->model(), u"destination"_s), u"•••in|•••in"_s);
+        ListPage* page = openWithdrawals(u"support1"_s);
+        QCOMPARE(found(u"key-T1"_s), u"Transfer T1 by idempotency key"_s);
+        QCOMPARE(found(u"po-W1"_s), u"Withdrawal W1 by provider reference"_s);
+        QCOMPARE(found(QString::fromStdString(paid)), u"Withdrawal W1 by ID"_s);
+        QCOMPARE(found(u"O-W1"_s), QString());
+        QCOMPARE(columnText(page->model(), u"destination"_s), u"•••in|•••in"_s);
         for (const std::string view :
              {"movement", "action_request", "idempotency_record", "key_event", "message_content"})
             QCOMPARE(view
@@ -215,10 +207,11 @@ private Q_SLOTS:
         sql("update tekil.payment set metadata = json_build_object('order', 'A-7') where invoice_id = '77';"
             "update tekil.refund set metadata = json_build_object('ticket', 'R 9')");
         withdraw("W1", 10'000);
-        QCOMPARE(found(openTransfers(u"finance1"_s), u"metadata.order:O-W1"_s), u"Withdrawal W1 by metadata"_s);
+        openWithdrawals(u"finance1"_s);
+        QCOMPARE(found(u"metadata.order:O-W1"_s), u"Withdrawal W1 by metadata"_s);
         m_window->showPage(u"payments"_s);
         auto* page = static_cast<ListPage*>(m_window->page());
-        QCOMPARE(found(page, u"A-7"_s), u"Invoice 77 by metadata"_s);
+        QCOMPARE(found(u"A-7"_s), u"Invoice 77 by metadata"_s);
         for (const QString& filter : {u"metadata.order:A-7"_s, u"metadata:\"R 9\""_s}) {
             page->showFiltered(filter);
             QCOMPARE(columnText(page->model(), u"invoice"_s), u"77"_s);
@@ -227,7 +220,7 @@ private Q_SLOTS:
         settle();
         QVERIFY(textsUnder(page->inspector()).contains(u"order: A-7\n"_s));
         QVERIFY(textsUnder(page->inspector()).contains(u"ticket: R 9"_s));
-        QVERIFY(std::holds_alternative<payments::FilterProblem>(recovery::unknownFilter(u"metadata:A-7"_s, {})));
+        QVERIFY(std::holds_alternative<payments::FilterProblem>(inbox::inboxFilter(u"metadata:A-7"_s, {})));
     }
 
     void theApproverSeesDestinationBalanceLimitsAndRecentWithdrawals()
@@ -255,10 +248,8 @@ private Q_SLOTS:
         QCOMPARE(m_console->seed().executeActions(), "executing");
         detail->openPaymentButton()->click();
         settle();
-        const auto* page = qobject_cast<transfers::TransfersPage*>(m_window->page());
-        QVERIFY(page);
-        QVERIFY(
-            history(page->withdrawals()->detail()).endsWith(u"finance1 approved: Withdrawal|Approved for sending"_s));
+        QVERIFY(recordIn(m_window));
+        QVERIFY(history(recordIn(m_window)).endsWith(u"finance1 approved: Withdrawal|Approved for sending"_s));
         QCOMPARE(m_console->seed().problems(), "");
     }
 
@@ -271,22 +262,22 @@ private Q_SLOTS:
         Alarm alarm;
         alarm.kind = u"withdrawal"_s;
         m_window->page()->showFiltered(placeOf(alarm).filter);
-        recovery::WithdrawalsPanel* queue = WholeConsole::unknown(m_window)->withdrawals();
-        QCOMPARE(columnText(queue->model(), u"why"_s), u"No response|In transit"_s);
+        ListPage* queue = WholeConsole::unknown(m_window);
+        QCOMPARE(columnText(queue->model(), u"why"_s), u"No response"_s); // one in transit needs nobody yet
         queue->open(link(id));
         settle();
-        const auto* detail = static_cast<transfers::MovementDetail*>(queue->inspector());
+        const auto* detail = recordIn(m_window);
         detail->acts()->button(u"ask"_s)->click();
         QTRY_COMPARE(detail->resultBand()->sentence(), u"Status inquiry queued."_s);
         QCOMPARE(sql("select locked_until <= now() from tekil.idempotency_record where operation_id = '" + id + "'"),
                  "t");
-        detail->acts()->button(u"note"_s)->click();
+        chooseFrom(detail->acts()->button(u"more"_s), u"note"_s);
         auto* note = openDialog<recovery::NoteDialog>();
         note->noteField()->setPlainText(u"Called the bank"_s);
         note->actButton()->click();
         QTRY_VERIFY(textsUnder(detail).contains(u"Called the bank"_s));
 
-        detail->acts()->button(u"resolve_paid"_s)->click();
+        chooseFrom(detail->acts()->button(u"resolve"_s), u"resolve_paid"_s);
         auto* form = openDialog<actions::RequestDialog>();
         pick(form->reasonCodeField(), u"provider_answer"_s);
         form->reasonField()->setPlainText(u"Confirmed"_s);
@@ -294,10 +285,10 @@ private Q_SLOTS:
         form->evidenceField()->setPlainText(u"Ticket 7"_s);
         QTRY_VERIFY(form->hasPreview());
         form->actButton()->click();
-        QTRY_VERIFY(!detail->acts()->button(u"resolve_not_paid"_s)->isEnabled());
+        QTRY_VERIFY(!detail->acts()->button(u"resolve"_s)->isEnabled());
         m_console->seed().approve("finance1", sql("select request_id from tekil.action_request"));
         QCOMPARE(m_console->seed().executeActions(), "executed");
-        QTRY_COMPARE(queue->count(), 1);
+        QTRY_COMPARE(queue->model()->rowCount(), 0);
         QTRY_VERIFY(history(detail).endsWith(u"Marked as paid, with maker-checker approval: Completed"_s));
     }
 
@@ -333,7 +324,7 @@ private Q_SLOTS:
         account->ledger()->select(account->entries()->recordId(0));
         QTRY_COMPARE(account->paymentButton()->text(), u"Open transfer"_s);
         account->paymentButton()->click();
-        QCOMPARE(m_window->page()->place().record, u"transfer/"_s + QString::fromStdString(moved));
+        QCOMPARE(m_window->page()->place().record, QString::fromStdString(moved));
     }
 
     void aCaseOffersToResolveItsWithdrawal()
@@ -349,7 +340,7 @@ private Q_SLOTS:
         QVERIFY(detail->acts()->button(u"resolve_paid"_s)->isVisible());
         detail->acts()->button(u"payment"_s)->click();
         settle();
-        QVERIFY(textsUnder(m_console->window()->page()->inspector()).contains(u"Case 1, open: Withdrawal amount"_s));
+        QVERIFY(textsUnder(recordIn(m_console->window())).contains(u"Case 1, open: Withdrawal amount"_s));
     }
 
     void theReportsSumAndNameThem()
@@ -360,7 +351,7 @@ private Q_SLOTS:
         transfer("T1", 5'000);
         transfer("T2", 9'000'000'000);
         const QDate today = QDateTime::currentDateTimeUtc().date();
-        auto* page = openTransfers(u"auditor1"_s);
+        auto* page = openWithdrawals(u"auditor1"_s);
         const auto column = [&](reports::Report report, int field) {
             const TableExport table = reports::reportTable(
                 report, {today.addDays(-1), today.addDays(1), QTimeZone::utc(), 101});

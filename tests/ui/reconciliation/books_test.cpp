@@ -3,10 +3,10 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/disputes/disputes_page.h"
 #include "ui/reconciliation/cases/cases_panel.h"
 #include "ui/reconciliation/files/files_panel.h"
 #include "ui/records/actions/dispute_fields.h"
+#include "ui/transactions/disputes_page.h"
 
 #include <QComboBox>
 #include <QLineEdit>
@@ -66,7 +66,8 @@ private Q_SLOTS:
         dispute("1", "null");
         dispute("2", "now() + interval '9 days'");
         dispute("3", "now() + interval '2 days'");
-        auto* page = qobject_cast<disputes::DisputesPage*>(m_console->signInAt(u"disputes"_s, u"finance1"_s)->page());
+        auto* page = qobject_cast<transactions::DisputesPage*>(
+            m_console->signInAt(u"disputes"_s, u"finance1"_s)->page());
         const KeysetModel& model = *page->model();
         QTRY_COMPARE_WITH_TIMEOUT(model.rowCount(), 3, kWait);
         QString invoices;
@@ -74,9 +75,9 @@ private Q_SLOTS:
             invoices += model.index(row, model.columnOf(u"invoice"_s)).data().toString();
         QCOMPARE(invoices, u"321"_s);
         page->table()->select(model.recordId(0));
-        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(page->detail()).contains(u"D-3"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(recordIn(m_console->window())).contains(u"D-3"_s), kWait);
         shootScreens(*m_console->window(), u"disputes"_s);
-        RequestDialog* form = press(page->detail()->acts()->button(u"update"_s));
+        RequestDialog* form = press(recordIn(m_console->window())->acts()->button(u"update"_s));
         QVERIFY(form);
         pick(form->ownFields()->findChild<QComboBox*>(), u"dispute_lost"_s);
         submit(form, u"dispute-update"_s);
@@ -90,8 +91,8 @@ private Q_SLOTS:
         const QString payment = QString::fromStdString(m_console->seed().payment("Completed", "1"));
         MainWindow* window = m_console->signInAt(u"payments"_s, u"finance1"_s);
         window->page()->open(payment);
-        auto* acts = window->page()->inspector()->findChild<ActionBar*>();
-        RequestDialog* form = press(acts->button(u"record_dispute"_s));
+        chooseFrom(recordIn(window)->acts()->button(u"more"_s), u"record_dispute"_s);
+        auto* form = openDialog<RequestDialog>();
         QVERIFY(form);
         const auto field = [form](const QString& name) { return form->ownFields()->findChild<QLineEdit*>(name); };
         form->amountField()->setText(u"40.00"_s);

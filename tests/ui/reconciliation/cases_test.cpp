@@ -105,7 +105,7 @@ private Q_SLOTS:
         shootScreens(*m_console->window(), u"cases-1280x720"_s);
         // From the case to its payment.
         QTest::mouseClick(cases()->detail()->acts()->button(u"payment"_s), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"payments"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"record"_s, kWait);
         m_console->window()->goBack();
         QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"reconciliation"_s, kWait);
     }
@@ -368,7 +368,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(detail->model(FileRows::Lines)->rowCount(), 4, kWait);
         detail->table(FileRows::Lines)->select(detail->model(FileRows::Lines)->recordId(0));
         QTest::mouseClick(detail->acts()->button(u"payment"_s), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"payments"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"record"_s, kWait);
     }
 
     void aFileThatContradictsItselfStandsOut()

@@ -155,7 +155,7 @@ private Q_SLOTS:
         QTRY_VERIFY(button(u"item"_s)->isEnabled());
         QVERIFY(!button(u"carry"_s)->isEnabled() && !button(u"carry_all"_s)->isEnabled());
         button(u"item"_s)->click();
-        QTRY_COMPARE(m_window->page()->id(), u"payments"_s);
+        QTRY_COMPARE(m_window->page()->id(), u"record"_s);
         QCOMPARE(m_window->page()->place().record, m_unknown);
     }
 };

@@ -292,8 +292,8 @@ private Q_SLOTS:
         const QString id = QString::fromStdString(m_console->seed().payment("Unknown", "45982"));
         open(id);
         signIn(m_window);
-        QCOMPARE(m_window->page()->id(), u"payments"_s);
-        auto* inspector = static_cast<payments::PaymentInspector*>(m_window->page()->inspector());
+        QCOMPARE(m_window->page()->id(), u"record"_s);
+        const auto* inspector = recordIn(m_window);
         QTRY_VERIFY_WITH_TIMEOUT(inspector->record(), kWait);
         QCOMPARE(inspector->recordId(), id);
         QVERIFY(inspector->isVisible());

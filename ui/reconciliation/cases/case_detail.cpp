@@ -205,7 +205,7 @@ void CaseDetail::act(const QString& id)
     if (!m_record)
         return;
     if (id == u"payment"_s)
-        return Q_EMIT recordWanted(transfers::pageOfLink(m_record->operationId), m_record->operationId);
+        return Q_EMIT recordWanted(u"record"_s, m_record->operationId);
     if (id == u"account"_s)
         return Q_EMIT recordWanted(u"accounts"_s, QString::number(ownAccount()));
     if (id == u"file"_s)

@@ -5,7 +5,7 @@
 #include "core/base/payment_state.h"
 #include "ui/reconciliation/files/file_words.h"
 #include "ui/records/actions/action_words.h"
-#include "ui/records/transfers/movement_text.h"
+#include "ui/records/operation/operation.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -101,8 +101,7 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
     else if (amount && told.contains(u"expectedMinor"_s)) // of commissions: what was agreed
         here = Amount{told.value(u"expectedMinor"_s).toInteger(), amount->exponent, amount->currency};
     add(Words::tr("Amount"), here ? moneyOf(*here) : QString(), amount ? moneyOf(*amount) : QString());
-    add(Words::tr("Status"),
-        record.paymentState.isEmpty() ? QString() : transfers::movementState(record.paymentState).word,
+    add(Words::tr("Status"), record.paymentState.isEmpty() ? QString() : statusWord(record.paymentState).word,
         isMissing                                         ? Words::tr("not in the files")
         : told.value(u"unreadColumn"_s) == u"auth_code"_s ? Words::tr("no authorization code")
         : told.contains(u"unreadColumn"_s)   ? Words::tr("see column %1").arg(told.value(u"unreadColumn"_s).toString())

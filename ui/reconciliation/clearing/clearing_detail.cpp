@@ -81,9 +81,9 @@ void ClearingDetail::received(const Answer& got)
 void ClearingDetail::openSubject(const QString& kind)
 {
     if (kind == u"payment"_s)
-        Q_EMIT recordWanted(u"payments"_s, m_subject.section(u'/', 1));
+        Q_EMIT recordWanted(u"record"_s, m_subject.section(u'/', 1));
     else if (kind == u"withdrawal"_s)
-        Q_EMIT recordWanted(u"transfers"_s, m_subject);
+        Q_EMIT recordWanted(u"record"_s, m_subject);
     else
         Q_EMIT recordWanted(u"reconciliation"_s, m_subject);
 }

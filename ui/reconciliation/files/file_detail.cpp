@@ -127,7 +127,7 @@ void FileDetail::makeTables()
         connect(table, &RecordTable::currentChanged, this, &FileDetail::showActs);
         connect(table, &RecordTable::activated, this, [this](const QString& id) {
             if (const QString payment = paymentOfRow(id); !payment.isEmpty())
-                Q_EMIT recordWanted(transfers::pageOfLink(payment), payment);
+                Q_EMIT recordWanted(u"record"_s, payment);
         });
     }
     table(FileRows::Open)
@@ -262,7 +262,7 @@ void FileDetail::act(const QString& id)
     else if (id == u"export"_s)
         exportRows();
     else if (const QString payment = chosenPayment(); !payment.isEmpty())
-        Q_EMIT recordWanted(transfers::pageOfLink(payment), payment);
+        Q_EMIT recordWanted(u"record"_s, payment);
 }
 
 void FileDetail::retranslate()

@@ -104,7 +104,7 @@ void ProposalsPanel::trigger(const QString& id)
     else if (id == u"refuse"_s)
         refuse(one);
     else
-        Q_EMIT recordWanted(u"payments"_s, one.paymentId);
+        Q_EMIT recordWanted(u"record"_s, one.paymentId);
 }
 
 void ProposalsPanel::accept(const Proposal& proposal)

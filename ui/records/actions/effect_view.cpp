@@ -7,7 +7,7 @@
 #include "ui/records/actions/day_words.h"
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/setup_text.h"
-#include "ui/records/transfers/movement_text.h"
+#include "ui/records/operation/operation.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -229,7 +229,7 @@ private:
         ChangeRow withdrawal{Words::tr("Withdrawal"), {status(before), status(after)}};
         ChangeRow reservation{Words::tr("Reservation"), {held(before), held(after)}};
         if (m_inTwoSteps) {
-            withdrawal.cells.prepend(transfers::movementState(u"AwaitingApproval"_s).word);
+            withdrawal.cells.prepend(statusWord(u"AwaitingApproval"_s).word);
             reservation.cells.prepend(held(before));
         }
         m_view.changes << withdrawal << reservation;
@@ -367,7 +367,7 @@ private:
     {
         return verdict == u"charged"_s || verdict == u"refunded"_s || verdict == u"withdrawn"_s
                    ? stateWordOf(u"Completed"_s)
-               : verdict == u"returned"_s    ? transfers::movementState(u"Returned"_s).word
+               : verdict == u"returned"_s    ? statusWord(u"Returned"_s).word
                : verdict == u"not_charged"_s ? stateWordOf(u"Failed"_s)
                                              : Words::tr("approval required");
     }

@@ -28,6 +28,13 @@ constexpr const char* kUnknown = QT_TRANSLATE_NOOP(
     "The bank has not confirmed your payment of %1 yet. Please do not pay again; we will let you know the result.");
 constexpr const char* kFailed = QT_TRANSLATE_NOOP("CustomerWords",
                                                   "Your payment of %1 did not go through, and you were not charged.");
+constexpr const char* kPaidOtherwise = QT_TRANSLATE_NOOP(
+    "CustomerWords", "This attempt to pay %1 did not go through. Another payment of %2 paid the invoice on %3.");
+constexpr const char* kRetried = QT_TRANSLATE_NOOP("CustomerWords",
+                                                   "This attempt to pay %1 did not go through. Another payment for the "
+                                                   "invoice is under way, so please do not pay again.");
+constexpr const char* kDisputed = QT_TRANSLATE_NOOP("CustomerWords",
+                                                    "A dispute about it is open, and has not been decided.");
 constexpr const char* kLateRefunded = QT_TRANSLATE_NOOP(
     "CustomerWords",
     "Your payment of %1 did not go through. The bank charged it anyway, and has refunded that charge.");
@@ -100,6 +107,16 @@ QStringList outcomeSentences(const PaymentRecord& record, const Formatter& words
         return {with(kChecked, record.amountMinor)};
     if (record.status() == Shape::AwaitingCustomer || record.status() == Shape::Authorized)
         return {with(record.status() == Shape::Authorized ? kHeld : kAwaiting, record.amountMinor)};
+    if (record.state == PaymentState::Failed && cost.extraCharges == 0) {
+        if (!openEvidence(record).isEmpty())
+            return {with(kChecked, record.amountMinor)};
+        if (const std::optional<Operation>& other = record.invoicePayment)
+            return {other->merchantStatus != u"Completed"
+                        ? with(kRetried, record.amountMinor)
+                        : with(kPaidOtherwise, record.amountMinor)
+                              .arg(words.money(other->effectiveMinor, other->exponent, other->currency),
+                                   words.date(other->completedUs))};
+    }
     if (record.status() == Shape::Canceled && cost.extraCharges == 0)
         return {with(kCanceled, record.amountMinor)};
     if (!isEnd(record.state))
@@ -120,8 +137,10 @@ QStringList outcomeSentences(const PaymentRecord& record, const Formatter& words
         sentences << with(kRefunding, cost.refundHeldMinor);
     if (cost.chargedMinor != record.amountMinor)
         sentences << with(kRequested, record.amountMinor);
-    if (cost.chargedBackMinor > 0)
-        sentences << with(kChargedBack, cost.chargedBackMinor);
+    if (cost.chargedBackMinor > cost.disputedMinor)
+        sentences << with(kChargedBack, cost.chargedBackMinor - cost.disputedMinor);
+    if (cost.isDisputed)
+        sentences << in(language, kDisputed);
     return sentences;
 }
 

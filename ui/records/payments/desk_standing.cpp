@@ -1,4 +1,3 @@
-// Column by column, in the order of sql/console/desk.
 #include "ui/records/payments/desk_standing.h"
 
 #include "sql_console.h"
@@ -45,28 +44,23 @@ QString lastAnswer(const PaymentRecord& record)
 
 } // namespace
 
-QVector<Query> deskQueries(const QString& operationId)
+Query notesQuery(const QString& kinds, const QString& objectId)
 {
-    return {statement(sql::console::desk::standing, {{u":operation_id"_s, operationId}}),
-            statement(sql::console::desk::notes, {{u":operation_id"_s, operationId}})};
+    return statement(sql::console::desk::notes,
+                     {{u":kinds"_s, QString(u'{' + kinds + u'}')}, {u":object_id"_s, objectId}});
 }
 
-std::optional<DeskStanding> deskStandingOf(const Rows& rows)
+DeskStanding deskStandingOf(const QJsonObject& item, bool engineAsks, bool isAssigneeAway)
 {
-    if (rows.isEmpty())
-        return std::nullopt;
-    const Row& row = rows.front();
-    DeskStanding standing;
-    standing.asked = static_cast<int>(row.int64(0));
-    standing.askedUs = row.int64Or(1, 0);
-    standing.againUs = row.int64(2);
-    standing.isDue = row.boolean(3);
-    standing.canAsk = row.boolean(4);
-    standing.isAsking = row.boolean(5);
-    standing.engineAsks = row.boolean(6);
-    standing.takenBy = row.text(7);
-    standing.isTakerAway = row.boolean(8);
-    return standing;
+    const QJsonObject details = item[u"details"].toObject();
+    return {.asked = details[u"inquiries"].toInt(),
+            .askedUs = details[u"asked_us"].toInteger(),
+            .againUs = details[u"due_us"].toInteger(),
+            .canAsk = details[u"can_ask"].toBool(),
+            .isAsking = details[u"is_asking"].toBool(),
+            .engineAsks = engineAsks,
+            .takenBy = item[u"assignee"].toString(),
+            .isTakerAway = isAssigneeAway};
 }
 
 QVector<DeskNote> deskNotesOf(const Rows& rows)
@@ -84,10 +78,11 @@ QString asksAgainWords(const DeskStanding& standing, std::int64_t nowUs)
     if (standing.isAsking)
         return Words::tr("In progress");
     const QString at = momentText(standing.againUs, nowUs);
+    const bool isDue = standing.againUs <= nowUs;
     if (standing.engineAsks)
-        return standing.isDue ? Words::tr("Due now") : at;
-    return standing.isDue ? Words::tr("Queued since %1", "no engine asks").arg(at)
-                          : Words::tr("%1, no engine", "when it would be asked").arg(at);
+        return isDue ? Words::tr("Due now") : at;
+    return isDue ? Words::tr("Queued since %1", "no engine asks").arg(at)
+                 : Words::tr("%1, no engine", "when it would be asked").arg(at);
 }
 
 QString takerWords(const QString& login, bool isAway)
@@ -100,12 +95,15 @@ QVector<Fact> standingFactsOf(const PaymentRecord& record, std::int64_t nowUs)
     if (!record.standing)
         return {};
     const DeskStanding& standing = *record.standing;
-    QVector<Fact> facts{{Words::tr("Calls so far"), proofSoFar(record)}};
+    QVector<Fact> facts;
+    if (record.isUnknown())
+        facts << Fact{Words::tr("Calls so far"), proofSoFar(record)};
     if (standing.askedUs > 0) {
         const QString at = momentText(standing.askedUs, nowUs), said = lastAnswer(record);
         facts << Fact{Words::tr("Last inquiry"), said.isEmpty() ? at : at + u": "_s + said};
     }
-    facts << Fact{Words::tr("Next inquiry"), asksAgainWords(standing, nowUs)};
+    if (record.isUnknown())
+        facts << Fact{Words::tr("Next inquiry"), asksAgainWords(standing, nowUs)};
     facts << Fact{Words::tr("Assignee"), standing.takenBy.isEmpty()
                                              ? Words::tr("Unassigned")
                                              : takerWords(standing.takenBy, standing.isTakerAway)};

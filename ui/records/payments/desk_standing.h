@@ -4,7 +4,7 @@
 #include "ui/db/session.h"
 #include "ui/widgets/panels/facts_list.h"
 
-#include <optional>
+#include <QJsonObject>
 
 namespace tekil::ui::payments {
 
@@ -13,7 +13,6 @@ struct PaymentRecord;
 struct DeskStanding {
     int asked = 0;                           // how often its provider was asked
     std::int64_t askedUs = 0, againUs = 0;   // when last, when again; askedUs is 0 where it never was
-    bool isDue = false;                      // the moment to ask has come
     bool canAsk = true, isAsking = false;    // its provider can be asked; an engine works on it
     bool engineAsks = true;                  // an engine runs that asks providers
     QString takenBy;                         // empty where nobody has it
@@ -27,13 +26,13 @@ struct DeskNote {
     friend bool operator==(const DeskNote&, const DeskNote&) = default;
 };
 
-QVector<Query> deskQueries(const QString& operationId); // two: the standing of an unknown payment; the notes
-std::optional<DeskStanding> deskStandingOf(const Rows& rows);
+Query notesQuery(const QString& kinds, const QString& objectId); // the kinds are separated by commas
+DeskStanding deskStandingOf(const QJsonObject& item, bool engineAsks, bool isAssigneeAway); // of console.inbox
 QVector<DeskNote> deskNotesOf(const Rows& rows);
 
 // "14:21:30", "now", "queued since 14:20:01: no engine runs that asks", …
 QString asksAgainWords(const DeskStanding& standing, std::int64_t nowUs);
 QString takerWords(const QString& login, bool isAway);
-QVector<Fact> standingFactsOf(const PaymentRecord& record, std::int64_t nowUs); // none where it is not unknown
+QVector<Fact> standingFactsOf(const PaymentRecord& record, std::int64_t nowUs); // none unless it is in the inbox
 
 } // namespace tekil::ui::payments

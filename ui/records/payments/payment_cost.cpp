@@ -3,8 +3,6 @@
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 namespace tekil::ui::payments {
 
@@ -33,8 +31,12 @@ QString statusText(ExtraCharge::Status status)
 
 PaymentCost costOf(const QString& json)
 {
-    const QJsonObject cost = QJsonDocument::fromJson(json.toUtf8()).object();
-    const auto number = [&cost](QStringView name) { return cost.value(name).toInteger(); };
+    return costOf(jsonOf(json));
+}
+
+PaymentCost costOf(const QJsonObject& summary)
+{
+    const auto number = [&summary](QStringView name) { return summary.value(name).toInteger(); };
     return {.chargedMinor = number(u"charged_minor"),
             .adjustedMinor = number(u"adjusted_minor"),
             .refundedMinor = number(u"refunded_minor"),
@@ -44,7 +46,11 @@ PaymentCost costOf(const QString& json)
             .extraMinor = number(u"extra_minor"),
             .extraRefundedMinor = number(u"extra_refunded_minor"),
             .netMinor = number(u"net_minor"),
-            .refundableMinor = number(u"refundable_minor")};
+            .refundableMinor = number(u"refundable_minor"),
+            .isDisputed = summary.value(u"is_disputed").toBool(),
+            .disputedMinor = number(u"disputed_minor"),
+            .evidenceDueUs = number(u"evidence_due_us"),
+            .shownStatus = summary.value(u"shown_status").toString()};
 }
 
 QVector<ExtraCharge> extraChargesOf(const Rows& rows)
@@ -72,28 +78,7 @@ QString extraChargeText(const ExtraCharge& charge)
 
 StateWord paymentStatus(Shape status, const PaymentCost& cost)
 {
-    if (cost.hasUnrefundedExtra() && status == Shape::Canceled)
-        return {Shape::Warning, CostText::tr("Canceled, but charged"), u"CanceledButCharged"_s};
-    if (cost.hasUnrefundedExtra() && status == Shape::Failed)
-        return {Shape::Warning, CostText::tr("Failed, but charged"), u"FailedButCharged"_s};
-    if (cost.hasUnrefundedExtra())
-        return {Shape::Warning,
-                cost.extraCharges == 1 ? CostText::tr("Charged twice")
-                                       : CostText::tr("Charged %1 times").arg(cost.extraCharges + 1),
-                u"ChargedTwice"_s};
-    if (status == Shape::Completed) {
-        if (cost.chargedBackMinor > 0)
-            return {status, CostText::tr("Charged back"), u"ChargedBack"_s};
-        if (cost.refundedMinor > 0 && cost.refundedMinor < cost.chargedMinor)
-            return {status, CostText::tr("Partly refunded"), u"PartlyRefunded"_s};
-        if (cost.refundedMinor > 0)
-            return {status, CostText::tr("Refunded"), u"Refunded"_s};
-        if (cost.adjustedMinor != 0)
-            return {status, CostText::tr("Amount adjusted"), u"Adjusted"_s};
-        if (cost.extraCharges > 0)
-            return {status, CostText::tr("Duplicate refunded"), u"DuplicateRefunded"_s};
-    }
-    return {status, wordOf(status), statusName(status)};
+    return statusWord(cost.shownStatus.isEmpty() ? statusName(status) : cost.shownStatus);
 }
 
 } // namespace tekil::ui::payments

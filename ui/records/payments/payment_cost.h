@@ -1,8 +1,8 @@
-// What a payment cost its customer, as tekil.payment_cost computes it, and the status that follows from it.
+// What a payment cost its customer, and the status that follows from it, as tekil.payment_summary computes them.
 #pragma once
 
 #include "ui/db/session.h"
-#include "ui/widgets/tables/record_model.h"
+#include "ui/records/operation/operation.h"
 
 namespace tekil::ui::payments {
 
@@ -12,11 +12,15 @@ struct PaymentCost {
     int extraCharges = 0;
     std::int64_t extraMinor = 0, extraRefundedMinor = 0;
     std::int64_t netMinor = 0, refundableMinor = 0;
+    bool isDisputed = false;
+    std::int64_t disputedMinor = 0, evidenceDueUs = 0; // of open disputes; the amount is part of chargedBackMinor
+    QString shownStatus = {};
 
     bool hasUnrefundedExtra() const { return extraCharges > 0 && (extraMinor == 0 || extraRefundedMinor < extraMinor); }
     friend bool operator==(const PaymentCost&, const PaymentCost&) = default;
 };
-PaymentCost costOf(const QString& json); // of a row of console.payment_cost
+PaymentCost costOf(const QJsonObject& summary); // of console.payment_summary
+PaymentCost costOf(const QString& json);
 
 // A second charge of a Completed payment, or a charge of a Failed one.
 struct ExtraCharge {

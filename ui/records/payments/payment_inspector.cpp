@@ -1,22 +1,15 @@
 // Keeps what it shows until the next answer is there, and rebuilds only what changed.
 #include "ui/records/payments/payment_inspector.h"
 
+#include "core/base/uuid.h"
 #include "ui/records/actions/action_words.h"
-#include "ui/records/actions/dispute_fields.h"
 #include "ui/records/cases/case_kinds.h"
-#include "ui/records/metadata/metadata_block.h"
-#include "ui/records/payments/customer_block.h"
-#include "ui/records/payments/notes_block.h"
+#include "ui/records/operation/link_list.h"
+#include "ui/records/operation/record_summary.h"
 #include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/records/payments/reservation_block.h"
 #include "ui/records/payments/stage_words.h"
-#include "ui/shell/act_words.h"
-#include "ui/widgets/diagrams/state_diagram.h"
-#include "ui/widgets/diagrams/timeline.h"
-#include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/inputs/count_tabs.h"
-#include "ui/widgets/panels/entries_block.h"
 #include "ui/widgets/panels/facts_list.h"
 #include "ui/widgets/panels/inspector_header.h"
 #include "ui/widgets/panels/message_band.h"
@@ -41,19 +34,6 @@ namespace {
 enum Tab : int { Summary, RequestTab, AttemptsTab, HistoryTab };
 
 constexpr std::chrono::milliseconds kLate{150}; // shorter, and a word in between would only flicker
-
-// A hairline of the page's own tone between blocks.
-class Rule : public QWidget {
-public:
-    Rule() { setFixedHeight(px(17)); }
-
-protected:
-    void paintEvent(QPaintEvent*) override
-    {
-        QPainter painter(this);
-        drawHairline(painter, QRect(0, height() / 2, width(), 1), Qt::TopEdge, tokensFor(this).line);
-    }
-};
 
 // Text exactly as it was sent or came back; JSON indented where it is JSON.
 QWidget* bodyBlock(const QString& text, const QString& name)
@@ -93,21 +73,6 @@ std::int64_t leadingCase(const PaymentRecord& record)
                                             : record.cases.front().id;
 }
 
-StateWay wayOf(const PaymentRecord& record)
-{
-    StateWay way;
-    way.steps << StateStep{PaymentState::Processing, formatter().timeOfDay(record.createdUs), {}};
-    std::int64_t before = record.createdUs;
-    for (const StateChange& change : record.changes) {
-        way.steps << StateStep{stateOfStatus(change.to), formatter().timeOfDay(change.atUs),
-                               formatter().duration(change.atUs - before)};
-        before = change.atUs;
-    }
-    way.proofs.insert(PaymentState::Completed, PaymentInspector::tr("if charged"));
-    way.proofs.insert(PaymentState::Failed, PaymentInspector::tr("if not charged"));
-    return way;
-}
-
 Label* blockTitle(const QString& text)
 {
     return new Label(text, Face::Body, QFont::Bold);
@@ -119,12 +84,12 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
     : RecordPane(parent), m_session(session), m_header(new InspectorHeader),
       m_failure(new MessageBand(MessageBand::Kind::Failed)), m_pending(new MessageBand(MessageBand::Kind::Pending)),
       m_showRequest(m_pending->addButton({}, Button::Weight::Quiet)), m_tabs(new CountTabs),
-      m_pages(new QStackedWidget), m_diagram(new StateDiagram), m_facts(new FactsList), m_notes(new NotesBlock),
-      m_timeline(new Timeline), m_customer(new CustomerBlock), m_reservation(new ReservationBlock),
-      m_entries(new EntriesBlock), m_requestColumn(new QVBoxLayout), m_attemptsColumn(new QVBoxLayout),
-      m_history(new Timeline), m_acts(new ActionBar), m_case(new MessageBand(MessageBand::Kind::Warning)),
-      m_openCase(m_case->addButton({}, Button::Weight::Quiet)), m_showRaw(new Button({})),
-      m_laterEntries(new EntriesBlock), m_metadata(new MetadataBlock)
+      m_pages(new QStackedWidget), m_summary(new RecordSummary(session->facts().role == u"support"_s)),
+      m_requestColumn(new QVBoxLayout), m_attemptsColumn(new QVBoxLayout), m_history(new Timeline),
+      m_acts(new RecordActions(session, m_record)), m_case(new MessageBand(MessageBand::Kind::Warning)),
+      m_invoice(new MessageBand(MessageBand::Kind::Quiet)), m_result(new MessageBand(MessageBand::Kind::Quiet)),
+      m_openCase(m_case->addButton({}, Button::Weight::Quiet)),
+      m_openOther(m_invoice->addButton({}, Button::Weight::Quiet)), m_showRaw(new Button({})), m_expand(new Button({}))
 {
     build();
     addKeys();
@@ -135,11 +100,31 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
             refresh();
     });
     connect(session, &Session::stateChanged, this, &PaymentInspector::onStateChanged);
+    connectParts();
+    retranslate();
+    showNotice(tr("Nothing selected."), tr("Select one in the list, or search with Ctrl+K."));
+    onStateChanged();
+}
+
+void PaymentInspector::connectParts()
+{
     connect(m_tabs, &QTabBar::currentChanged, m_pages, &QStackedWidget::setCurrentIndex);
     connect(m_header, &InspectorHeader::copyRequested, this, &PaymentInspector::copySummary);
     connect(m_header, &InspectorHeader::closeRequested, this, &PaymentInspector::closeRequested);
     connect(m_header, &InspectorHeader::openRequested, this, [this] { openInWindow(m_wanted); });
-    connect(m_acts, &ActionBar::triggered, this, &PaymentInspector::act);
+    connect(m_expand, &Button::clicked, this, [this] { Q_EMIT recordWanted(u"record"_s, m_wanted); });
+    connect(m_summary, &RecordSummary::recordWanted, this, &DetailView::recordWanted);
+    connect(m_acts, &RecordActions::recordWanted, this, &DetailView::recordWanted);
+    connect(m_acts, &RecordActions::copyWanted, this, &PaymentInspector::copySummary);
+    connect(m_acts, &RecordActions::requested, this, &PaymentInspector::refresh);
+    connect(m_acts, &RecordActions::finished, this, [this](const ActMessage& message) {
+        m_result->showResult(message.kind, message.sentence, message.whatToDo);
+        refresh();
+    });
+    connect(m_openOther, &Button::clicked, this, [this] {
+        if (m_record && m_record->invoicePayment)
+            Q_EMIT recordWanted(u"record"_s, m_record->invoicePayment->operationId);
+    });
     connect(m_showRequest, &Button::clicked, this, [this] {
         if (m_record && m_record->request)
             Q_EMIT recordWanted(u"approvals"_s, m_record->request->id);
@@ -153,9 +138,6 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
         if (m_record)
             showHistory(*m_record);
     });
-    retranslate();
-    showNotice(tr("No payment selected."), tr("Select one in the list, or search with Ctrl+K."));
-    onStateChanged();
 }
 
 void PaymentInspector::openInWindow(const QString& operationId)
@@ -165,9 +147,9 @@ void PaymentInspector::openInWindow(const QString& operationId)
     connect(window, &DetailView::listWanted, this, &DetailView::listWanted);
     window->setWindowFlag(Qt::Window);
     window->setAttribute(Qt::WA_DeleteOnClose);
-    window->setWindowTitle(tr("Payment %1").arg(operationId));
+    window->setWindowTitle(tr("Record %1").arg(operationId));
     window->resize(px(520), px(760));
-    window->setInOwnWindow(true);
+    window->setStandalone();
     // Closing would delete it only later, and its timer could use the session until then.
     connect(m_session, &QObject::destroyed, window, [window] { delete window; });
     auto* seconds = new QTimer(window);
@@ -183,51 +165,23 @@ void PaymentInspector::openInWindow(const QString& operationId)
     Q_EMIT windowOpened(window);
 }
 
-QWidget* PaymentInspector::buildSummary()
-{
-    auto* summary = new QWidget;
-    auto* column = new QVBoxLayout(summary);
-    column->setContentsMargins(px(16), px(8), px(16), px(12));
-    column->setSpacing(0);
-    column->addWidget(m_diagram);
-    column->addWidget(new Rule);
-    column->addWidget(m_facts);
-    column->addWidget(m_metadata);
-    column->addWidget(m_notes);
-    column->addWidget(new Rule);
-    m_timeline->setGroups(timelineGroups());
-    column->addWidget(m_timeline);
-    column->addWidget(new Rule);
-    auto* money = new QHBoxLayout;
-    money->setSpacing(px(12));
-    money->addWidget(m_reservation, 0, Qt::AlignTop);
-    money->addWidget(m_entries, 1, Qt::AlignTop);
-    column->addLayout(money);
-    column->addWidget(m_laterEntries);
-    const bool isSupport = m_session->facts().role == u"support"_s; // who opens a payment to answer a customer
-    column->insertWidget(isSupport ? 0 : -1, new Rule);
-    column->insertWidget(isSupport ? 0 : -1, m_customer);
-    column->addStretch(1);
-    return summary;
-}
-
 void PaymentInspector::build()
 {
     QVBoxLayout* column = body();
     column->addWidget(m_header);
-    column->addWidget(m_failure);
-    m_failure->hide();
-    column->addWidget(m_pending);
-    m_pending->hide();
-    column->addWidget(m_case);
-    m_case->hide();
+    for (QWidget* band : std::initializer_list<QWidget*>{m_failure, m_pending, m_case, m_invoice}) {
+        column->addWidget(band);
+        band->hide();
+    }
     auto* tabsRow = new QHBoxLayout;
     tabsRow->setContentsMargins(px(6), 0, px(6), 0);
     tabsRow->addWidget(m_tabs, 1);
+    m_expand->setWeight(Button::Weight::Quiet);
+    tabsRow->addWidget(m_expand);
     column->addLayout(tabsRow);
     for (const QString& unnamed : {QString(), QString(), QString(), QString()})
         m_tabs->add(unnamed);
-    m_pages->addWidget(scrolled(buildSummary()));
+    m_pages->addWidget(scrolled(m_summary));
     for (QVBoxLayout* content : {m_requestColumn, m_attemptsColumn}) {
         auto* page = new QWidget;
         auto* padded = new QVBoxLayout(page);
@@ -246,9 +200,8 @@ void PaymentInspector::build()
     historyColumn->addStretch(1);
     m_pages->addWidget(scrolled(history));
     column->addWidget(m_pages, 1);
-    for (const QString& act : {u"capture_payment"_s, u"cancel_payment"_s, u"reverse_payment"_s, u"resolve_charged"_s,
-                               u"resolve_not_charged"_s, u"customer"_s, u"copy"_s, u"record_dispute"_s})
-        m_acts->add(act, {});
+    column->addWidget(m_result);
+    m_result->hide();
     column->addWidget(m_acts);
 }
 
@@ -258,25 +211,25 @@ void PaymentInspector::addKeys()
     for (const auto& [keys, kind] :
          {std::pair(u"Ctrl+Shift+R"_s, u"reverse_payment"_s), std::pair(u"Ctrl+Shift+L"_s, u"resolve_not_charged"_s)}) {
         auto* shortcut = new QShortcut(QKeySequence(keys), this);
-        connect(shortcut, &QShortcut::activated, this, [this, act = kind] {
-            if (!m_acts->button(act)->isHidden())
-                requestFor(m_wanted, act);
-        });
+        connect(shortcut, &QShortcut::activated, this, [this, act = kind] { m_acts->run(act); });
     }
 }
 
-void PaymentInspector::setInOwnWindow(bool own)
+void PaymentInspector::setStandalone()
 {
-    m_header->setInOwnWindow(own);
+    m_header->setInOwnWindow(true);
+    m_expand->hide();
 }
 
 void PaymentInspector::open(const QString& operationId)
 {
-    if (operationId == m_wanted && m_record)
+    const QString id = operationId.section(u'/', -1);
+    if (id == m_wanted && m_record)
         return;
-    m_wanted = operationId;
+    m_wanted = id;
+    m_result->hide();
     scrollToTop(this);
-    m_record.reset(); // what is still in sight for a moment is another payment: no act and no copy is of it
+    m_record.reset(); // what is still in sight for a moment is another record: no act and no copy is of it
     refresh();
     if (m_session->state().reads())
         m_late.start(kLate);
@@ -289,15 +242,17 @@ void PaymentInspector::showLate()
 {
     if (m_record || m_wanted.isEmpty())
         return;
-    if (m_session->state().reads())
-        showNotice(tr("Loading the payment…"), m_wanted);
+    if (!Uuid::fromText(m_wanted.toStdString()))
+        showNotice(tr("No record has this ID."), m_wanted);
+    else if (m_session->state().reads())
+        showNotice(tr("Loading the record…"), m_wanted);
     else
-        showNotice(tr("Could not load the payment."), tr("It will load when the database responds."));
+        showNotice(tr("Could not load the record."), tr("It will load when the database responds."));
 }
 
 void PaymentInspector::refresh()
 {
-    if (m_wanted.isEmpty() || !m_session->state().reads())
+    if (!Uuid::fromText(m_wanted.toStdString()) || !m_session->state().reads())
         return;
     m_session->cancel(m_request);
     m_request = m_session->ask(Lane::Inspector, recordQueries(m_wanted), this,
@@ -323,19 +278,21 @@ void PaymentInspector::answer(const QString& operationId, const Answer& got)
     std::optional<PaymentRecord> read = recordOf(got);
     if (!read) {
         m_record.reset();
-        return showNotice(tr("No payment has this ID."), operationId);
+        return showNotice(tr("No record has this ID."), operationId);
     }
+    m_summary->links()->setRows(linksOf(got));
     if (m_record == read)
         return;
     m_record = std::move(read);
     showRecord(*m_record);
+    Q_EMIT changed();
 }
 
 void PaymentInspector::onStateChanged()
 {
     const ConnectionState& state = m_session->state();
     setCurrent(this, state.reads() || state.kind == ConnectionState::Kind::Connecting);
-    showActs();
+    m_acts->showRecord();
     showLate();
     tick();
     update();
@@ -349,12 +306,17 @@ QString PaymentInspector::ageText() const
         return formatter().money(minor, m_record->exponent, m_record->currency);
     };
     const PaymentCost& cost = m_record->cost;
-    if (current && (cost.hasUnrefundedExtra() || cost.chargedBackMinor > 0))
+    if (const std::int64_t due = cost.isDisputed                       ? cost.evidenceDueUs
+                                 : m_record->merchantStatus == u"open" ? m_record->deadlineUs
+                                                                       : 0;
+        current && due != 0)
+        return tr("evidence due %1").arg(formatter().date(due));
+    if (current && !cost.isDisputed && (cost.hasUnrefundedExtra() || cost.chargedBackMinor > 0))
         return tr("net paid %1").arg(money(cost.netMinor));
-    if (current && cost.refundedMinor > 0)
+    if (current && !cost.isDisputed && cost.refundedMinor > 0)
         return money(cost.refundedMinor);
     const QString age
-        = isEnd(m_record->state)
+        = m_record->completedUs != 0
               ? formatter().full(m_record->stateSinceUs())
               : tr("for %1", "how long it has been in this state").arg(formatter().age(now - m_record->stateSinceUs()));
     return current ? age : tr("%1, as of %2").arg(age, formatter().shortTime(m_session->dataAsOfUs()));
@@ -372,25 +334,30 @@ void PaymentInspector::showRecord(const PaymentRecord& record)
 {
     showBody();
     InspectorHead head;
-    const StateWord status = paymentStatus(record.status(), record.cost);
+    const StateWord status = statusWord(record.shownStatus);
     head.shape = status.shape;
     head.status = status.word;
     head.age = ageText();
-    head.amount = {isEnd(record.state) ? record.cost.chargedMinor : record.amountMinor, record.exponent,
-                   record.currency};
+    head.amount = record.amount();
     head.id = record.operationId;
-    head.title = tr("Invoice %1").arg(record.invoice);
+    head.title = operationTitle(record.kind, record.invoice);
     head.pending = record.request.has_value();
-    head.subtitle = record.type + u" · "_s + record.merchant + u" · "_s + sourceText(record);
+    QStringList names{record.type, record.merchant, record.isPayment() ? sourceText(record) : record.provider};
+    names.removeAll(QString());
+    head.subtitle = names.join(u" · "_s);
     m_header->setHead(head);
     showPending(record);
-    showActs();
-    showSummary(record);
+    m_acts->showRecord();
+    showInvoice(record);
+    m_summary->setRecord(record, m_session->serverNowUs());
     showRequest(record);
     showAttempts(record);
     showCase(record);
     showHistory(record);
     m_tabs->setCount(AttemptsTab, static_cast<int>(record.attempts.size()));
+    m_tabs->setTabVisible(RequestTab, !record.key.isEmpty());
+    m_tabs->setTabVisible(AttemptsTab, record.kind != u"dispute" && record.kind != u"transfer");
+    m_tabs->setTabVisible(HistoryTab, record.kind != u"dispute");
 }
 
 void PaymentInspector::showHistory(const PaymentRecord& record)
@@ -424,26 +391,15 @@ void PaymentInspector::showCase(const PaymentRecord& record)
         lines.join(u' '));
 }
 
-void PaymentInspector::showSummary(const PaymentRecord& record)
+void PaymentInspector::showInvoice(const PaymentRecord& record)
 {
-    if (record.stages)
-        m_diagram->setChain(statusChainOf(record));
-    else
-        m_diagram->setWay(wayOf(record));
-    const std::int64_t now = m_session->serverNowUs();
-    m_facts->setFacts(factsOf(record, now));
-    m_metadata->setPairs(record.metadata);
-    m_notes->setNotes(record.notes);
-    m_customer->setRecord(record);
-    m_timeline->setEvents(timelineOf(record, TimelineKind::Summary));
-    m_reservation->setReservation(record.reservation, record.currency, record.exponent, now);
-    const bool written = !record.entries.isEmpty();
-    m_laterEntries->setEntries(entryLines(record.laterEntries, true), tr("refunds and adjustments"));
-    m_laterEntries->setVisible(!record.laterEntries.isEmpty());
-    m_entries->setEntries(entryLines(written ? record.entries : record.wouldWrite, false),
-                          written               ? QString()
-                          : isEnd(record.state) ? tr("none posted")
-                                                : tr("none posted; if charged:"));
+    m_invoice->setVisible(record.invoicePayment.has_value());
+    if (const std::optional<Operation>& other = record.invoicePayment)
+        m_invoice->setText(
+            other->merchantStatus == u"Completed" ? tr("Another payment paid this invoice.")
+                                                  : tr("Another payment for this invoice is open."),
+            QStringList{statusWord(other->shownStatus).word, amountText(other->amount()), timeText(other->createdUs)}
+                .join(u" · "_s));
 }
 
 void PaymentInspector::showRequest(const PaymentRecord& record)
@@ -499,69 +455,6 @@ void PaymentInspector::showPending(const PaymentRecord& record)
                        actions::makerLine(request, m_session->serverNowUs()));
 }
 
-// What may not be done now stays visible, with the reason; what makes no sense for this state is not there.
-void PaymentInspector::showActs()
-{
-    if (!m_record)
-        return;
-    const bool completed = m_record->state == PaymentState::Completed,
-               unknown = m_record->state == PaymentState::Unknown;
-    const bool isHeld = m_record->status() == Shape::Authorized,
-               isAwaited = m_record->status() == Shape::AwaitingCustomer;
-    m_acts->setOffered(u"capture_payment"_s, isHeld);
-    m_acts->setOffered(u"cancel_payment"_s, isHeld || isAwaited);
-    m_acts->setOffered(u"customer"_s, !m_record->customer.isEmpty() || m_record->source == u"wallet"_s
-                                          || m_record->source == u"top_up"_s);
-    m_acts->setOffered(u"reverse_payment"_s, completed);
-    m_acts->setOffered(u"resolve_charged"_s, unknown);
-    m_acts->setOffered(u"resolve_not_charged"_s, unknown);
-    QString why = whyNot(m_session->facts().role, u"operations"_s);
-    if (why.isEmpty() && !m_session->state().reads())
-        why = tr("Not connected. Requests are unavailable.");
-    if (why.isEmpty() && m_record->request)
-        why = tr("A request for this payment is already open.");
-    m_acts->setOffered(u"record_dispute"_s, completed);
-    m_acts->setAllowed(u"record_dispute"_s, why.isEmpty());
-    if (why.isEmpty() && completed && m_record->cost.refundableMinor <= 0)
-        why = m_record->cost.refundedMinor >= m_record->cost.chargedMinor && m_record->cost.refundedMinor > 0
-                  ? tr("The payment is fully refunded.")
-                  : tr("Nothing is left to refund.");
-    if (why.isEmpty() && isAwaited && m_record->stages && !m_record->stages->isPageCancelable)
-        why = tr("This provider cannot cancel an open checkout page. It expires by itself.");
-    for (const QString& act : {u"capture_payment"_s, u"cancel_payment"_s, u"reverse_payment"_s, u"resolve_charged"_s,
-                               u"resolve_not_charged"_s})
-        m_acts->setAllowed(act, why.isEmpty());
-    m_acts->setReason(completed || unknown || isHeld || isAwaited ? why : QString());
-}
-
-void PaymentInspector::act(const QString& id)
-{
-    if (id == u"copy"_s)
-        return copySummary();
-    if (id == u"customer"_s)
-        return m_record ? Q_EMIT recordWanted(u"customers"_s, u"payment/"_s + m_record->operationId) : void();
-    requestFor(m_wanted, id);
-}
-
-void PaymentInspector::requestFor(const QString& operationId, const QString& kind)
-{
-    if (!m_record || m_record->operationId != operationId || !m_acts->button(kind)->isEnabled())
-        return;
-    const PaymentRecord& record = *m_record;
-    const actions::RequestSubject subject{record.operationId,
-                                          record.invoice,
-                                          record.merchant,
-                                          record.provider,
-                                          {record.cost.chargedMinor, record.exponent, record.currency},
-                                          record.cost.refundableMinor,
-                                          record.accountId,
-                                          record.collectionAccountId};
-    auto* dialog = new actions::RequestDialog(
-        m_session, kind, kind == u"record_dispute"_s ? actions::disputeSubject(subject) : subject, this);
-    connect(dialog, &actions::RequestDialog::requested, this, &PaymentInspector::refresh);
-    dialog->open();
-}
-
 void PaymentInspector::copySummary()
 {
     if (m_record)
@@ -574,20 +467,13 @@ void PaymentInspector::retranslate()
     m_tabs->setTabText(RequestTab, tr("Request"));
     m_tabs->setTabText(AttemptsTab, tr("Attempts"));
     m_tabs->setTabText(HistoryTab, tr("History"));
-    m_tabs->setAccessibleName(tr("Payment tabs"));
-    m_acts->button(u"copy"_s)->setText(tr("Copy summary"));
-    m_acts->button(u"customer"_s)->setText(tr("Open customer"));
-    m_customer->retranslate();
-    m_acts->button(u"capture_payment"_s)->setText(tr("Capture…"));
-    m_acts->button(u"cancel_payment"_s)->setText(tr("Cancel payment…"));
-    m_acts->button(u"reverse_payment"_s)->setText(tr("Request refund…"));
-    m_acts->button(u"resolve_charged"_s)->setText(tr("Mark as charged…"));
-    m_acts->button(u"resolve_not_charged"_s)->setText(tr("Mark as not charged…"));
-    m_acts->button(u"record_dispute"_s)->setText(tr("Record dispute…"));
+    m_tabs->setAccessibleName(tr("Record tabs"));
+    m_expand->setText(tr("Full page"));
+    m_openOther->setText(tr("Open payment"));
+    m_result->hide();
     m_showRequest->setText(tr("Show"));
     m_openCase->setText(tr("Open case"));
     m_showRaw->setText(m_showRaw->isChecked() ? tr("Hide raw fields") : tr("Show raw fields"));
-    m_timeline->setGroups(timelineGroups());
     setAccessibleName(tr("Details panel"));
 }
 
@@ -597,11 +483,11 @@ void PaymentInspector::changeEvent(QEvent* event)
     if (event->type() != QEvent::LanguageChange)
         return;
     retranslate();
+    refresh(); // the links are worded as they are read
     if (m_record)
         return showRecord(*m_record);
-    showNotice(tr("No payment selected."), tr("Select one in the list, or search with Ctrl+K."));
+    showNotice(tr("Nothing selected."), tr("Select one in the list, or search with Ctrl+K."));
     showLate();
-    refresh();
 }
 
 // What has changed meanwhile.

@@ -1,4 +1,4 @@
-// Column by column, in the order of sql/console/payments.
+// Column by column, in the order of sql/console/records.
 #include "ui/records/payments/payment_record.h"
 
 #include "sql_console.h"
@@ -30,32 +30,46 @@ std::optional<int> optionalInt(const Row& row, int column)
     return row.isNull(column) ? std::nullopt : std::optional(intOf(row, column));
 }
 
+// The results of recordQueries().
+enum RecordPart : std::uint8_t {
+    HeadPart,
+    ChangesPart,
+    AttemptsPart,
+    EventsPart,
+    ReservedPart,
+    EntriesPart,
+    WouldWritePart,
+    KeyPart,
+    CasesPart,
+    ExtraChargesPart,
+    StepsPart,
+    MetadataPart,
+    LinksPart,
+    RequestPart,
+    NotesPart
+};
+
 PaymentRecord headOf(const Row& row)
 {
+    const QJsonObject json = jsonOf(row.text(0));
     PaymentRecord head{};
-    head.operationId = row.text(0);
-    head.state = stateOfStatus(statusOf(row.text(1)));
-    head.amountMinor = row.int64(2);
-    head.currency = row.text(3);
-    head.exponent = intOf(row, 4);
-    head.createdUs = row.int64(5);
-    head.updatedUs = row.int64(6);
-    head.completedUs = row.int64Or(7, 0);
-    head.invoice = row.text(8);
-    head.key = row.text(9);
-    head.merchant = row.text(10);
-    head.type = row.text(11);
-    head.accountId = row.int64(12);
-    head.collectionAccountId = row.int64(13);
-    head.customer = row.text(14);
-    head.description = row.text(15);
-    head.provider = row.text(16);
-    head.providerReference = row.text(17);
-    head.declineCode = row.text(18);
-    head.failureCode = row.text(19);
-    head.unknownReason = row.text(20);
-    head.cost = costOf(row.text(22));
-    head.source = row.text(23);
+    static_cast<Operation&>(head) = operationOf(json);
+    head.state = stateOfStatus(statusFromName(head.merchantStatus).value_or(Shape::Processing));
+    head.type = json[u"payment_type"].toString();
+    head.customer = json[u"customer_id"].toString();
+    head.declineCode = json[u"decline_code"].toString();
+    head.source = json[u"source"].toString();
+    head.cost = costOf(json[u"cost"].toObject());
+    head.outcomeSource = json[u"outcome_source"].toString();
+    head.nextAction = json[u"next_action"].toString();
+    head.openKind = json[u"open_kind"].toString();
+    head.outcomes = json[u"outcomes"].toVariant().toStringList();
+    head.evidence = json[u"evidence"].toArray();
+    head.dispute = json[u"dispute"].toObject();
+    if (json[u"invoice_payment"].isObject())
+        head.invoicePayment = operationOf(json[u"invoice_payment"].toObject());
+    if (json[u"waiting"].isObject())
+        head.standing = deskStandingOf(json[u"waiting"].toObject(), row.boolean(1), row.boolean(2));
     return head;
 }
 
@@ -96,8 +110,6 @@ std::optional<Stages> stagesOf(const Rows& rows)
     return stages;
 }
 
-} // namespace
-
 Attempt attemptOf(const Row& row)
 {
     return {intOf(row, 0), row.text(1),  optionalInt(row, 2), row.text(3),  row.text(4), row.text(5),
@@ -110,6 +122,8 @@ LedgerLine postedLineOf(const Row& row)
     line.kind = row.text(0);
     return line;
 }
+
+} // namespace
 
 QVector<KeyEvent> keyEventsOf(const Rows& rows)
 {
@@ -124,47 +138,65 @@ QVector<KeyEvent> keyEventsOf(const Rows& rows)
 
 QVector<Query> recordQueries(const QString& operationId)
 {
-    namespace sqlPayments = sql::console::payments;
+    namespace any = sql::console::records;
+    namespace own = sql::console::payments;
     QVector<Query> queries;
-    for (const sql::Statement& one : {sqlPayments::payment, sqlPayments::stateChanges, sqlPayments::attempts,
-                                      sqlPayments::events, sqlPayments::reservation, sqlPayments::entries,
-                                      sqlPayments::wouldWrite, sqlPayments::record, sqlPayments::cases})
+    for (const sql::Statement& one :
+         {any::record, any::stateChanges, any::attempts, any::events, any::reservation, any::entries, own::wouldWrite,
+          any::storedKey, own::cases, own::extraCharges, own::steps, any::metadata, any::links})
         queries << statement(one, {{u":operation_id"_s, operationId}});
-    queries << actions::openRequestQuery(operationId);
-    queries += deskQueries(operationId);
-    queries << statement(sqlPayments::extraCharges, {{u":operation_id"_s, operationId}});
-    queries << statement(sqlPayments::steps, {{u":operation_id"_s, operationId}});
-    queries << statement(sqlPayments::metadata, {{u":operation_id"_s, operationId}});
+    queries << actions::openRequestQuery(operationId)
+            << notesQuery(u"payment,refund,withdrawal,dispute"_s, operationId);
     return kept(queries);
+}
+
+QJsonArray openEvidence(const PaymentRecord& record)
+{
+    if (record.isUnknown())
+        return record.evidence;
+    QJsonArray contrary;
+    // A provider that declined has also overruled its earlier reports, and a similar line is then another payment's.
+    const bool isDeclined = record.outcomeSource == u"provider" || record.outcomeSource == u"engine";
+    for (const QJsonValue item : record.evidence) {
+        const QString source = item[u"source"].toString();
+        if (record.state == PaymentState::Failed && item[u"supports"] == u"happened"_s && source != u"case"
+            && source != u"provider_report" && (!isDeclined || source == u"held_file"))
+            contrary << item;
+    }
+    return contrary;
+}
+
+const Rows& linksOf(const Answer& answer)
+{
+    return answer.rows.at(LinksPart);
 }
 
 std::optional<PaymentRecord> recordOf(const Answer& answer)
 {
-    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 15);
-    if (answer.rows.at(0).isEmpty())
+    TEKIL_CHECK(!answer.failed() && answer.rows.size() == NotesPart + 1);
+    if (answer.rows.at(HeadPart).front().isNull(0))
         return std::nullopt;
-    PaymentRecord record = headOf(answer.rows.at(0).front());
-    for (const Row& row : answer.rows.at(1))
+    PaymentRecord record = headOf(answer.rows.at(HeadPart).front());
+    for (const Row& row : answer.rows.at(ChangesPart))
         record.changes << StateChange{statusOf(row.text(0)), statusOf(row.text(1)), row.text(2), row.int64(3)};
-    for (const Row& row : answer.rows.at(2))
+    for (const Row& row : answer.rows.at(AttemptsPart))
         record.attempts << attemptOf(row);
-    record.events = keyEventsOf(answer.rows.at(3));
-    record.reservation = reservationOf(answer.rows.at(4));
-    for (const Row& row : answer.rows.at(5))
-        (row.boolean(6) ? record.entries : record.laterEntries) << postedLineOf(row);
+    record.events = keyEventsOf(answer.rows.at(EventsPart));
+    record.reservation = reservationOf(answer.rows.at(ReservedPart));
+    for (const Row& row : answer.rows.at(EntriesPart))
+        (row.boolean(6) || !record.isPayment() ? record.entries : record.laterEntries) << postedLineOf(row);
     if (!isEnd(record.state))
-        for (const Row& row : answer.rows.at(6))
+        for (const Row& row : answer.rows.at(WouldWritePart))
             record.wouldWrite << lineOf(row);
-    record.stored = storedOf(answer.rows.at(7));
-    for (const Row& row : answer.rows.at(8))
+    record.stored = storedOf(answer.rows.at(KeyPart));
+    for (const Row& row : answer.rows.at(CasesPart))
         record.cases << Case{row.text(0), row.text(1) == u"open"_s, row.int64(2)};
-    if (!answer.rows.at(9).isEmpty())
-        record.request = actions::headOf(answer.rows.at(9).front());
-    record.standing = deskStandingOf(answer.rows.at(10));
-    record.notes = deskNotesOf(answer.rows.at(11));
-    record.extraCharges = extraChargesOf(answer.rows.at(12));
-    record.stages = stagesOf(answer.rows.at(13));
-    record.metadata = metadataOf(answer.rows.at(14));
+    if (!answer.rows.at(RequestPart).isEmpty())
+        record.request = actions::headOf(answer.rows.at(RequestPart).front());
+    record.notes = deskNotesOf(answer.rows.at(NotesPart));
+    record.extraCharges = extraChargesOf(answer.rows.at(ExtraChargesPart));
+    record.stages = stagesOf(answer.rows.at(StepsPart));
+    record.metadata = metadataOf(answer.rows.at(MetadataPart));
     return record;
 }
 

@@ -1,13 +1,14 @@
-// One payment with all that belongs to it, as read in one snapshot.
+// One payment, refund, transfer, withdrawal or dispute with all that belongs to it, as read in one snapshot.
 #pragma once
 
 #include "core/base/payment_state.h"
 #include "ui/records/actions/action_record.h"
 #include "ui/records/metadata/metadata_pair.h"
+#include "ui/records/operation/operation.h"
 #include "ui/records/payments/desk_standing.h"
 #include "ui/records/payments/payment_cost.h"
 
-#include <QJsonObject>
+#include <QJsonArray>
 
 #include <optional>
 
@@ -98,16 +99,15 @@ struct Stages {
     friend bool operator==(const Stages&, const Stages&) = default;
 };
 
-struct PaymentRecord {
-    QString operationId;
+struct PaymentRecord : Operation {
     PaymentState state;
-    std::int64_t amountMinor;
-    QString currency;
-    int exponent;
-    std::int64_t createdUs, updatedUs, completedUs; // completedUs is 0 while it has not ended
-    QString invoice, key, merchant, type;
-    std::int64_t accountId, collectionAccountId;
-    QString customer, description, provider, providerReference, declineCode, failureCode, unknownReason;
+    QString type, customer, declineCode; // of a payment
+    QString outcomeSource, nextAction;   // the codes of console.record_of
+    QString openKind;                    // of the operation that has no outcome
+    QStringList outcomes;                // the actions that can resolve it
+    QJsonArray evidence;
+    std::optional<Operation> invoicePayment; // the payment that holds the invoice of a failed one
+    QJsonObject dispute;                     // a dispute's row of console.dispute
     QVector<StateChange> changes;
     QVector<Attempt> attempts;
     QVector<KeyEvent> events;
@@ -128,15 +128,19 @@ struct PaymentRecord {
     QVector<MetadataPair> metadata; // also of its refunds
 
     Shape status() const { return stages ? stages->status : shapeOf(state); } // what the merchant sees
-    std::int64_t stateSinceUs() const { return changes.isEmpty() ? createdUs : changes.back().atUs; }
+    std::int64_t stateSinceUs() const
+    {
+        return changes.isEmpty() ? std::max(createdUs, completedUs) : changes.back().atUs;
+    }
     friend bool operator==(const PaymentRecord&, const PaymentRecord&) = default;
 };
 
 QVector<Query> recordQueries(const QString& operationId);
-// Nothing where there is no such payment.
+// Nothing where there is no such record.
 std::optional<PaymentRecord> recordOf(const Answer& answer);
+// All evidence while the outcome is Unknown. Afterwards only the settlement lines that contradict it.
+QJsonArray openEvidence(const PaymentRecord& record);
+const Rows& linksOf(const Answer& answer);
 QVector<KeyEvent> keyEventsOf(const Rows& rows);
-Attempt attemptOf(const Row& row);
-LedgerLine postedLineOf(const Row& row);
 
 } // namespace tekil::ui::payments

@@ -211,6 +211,11 @@ void laterWordsFor(const PaymentRecord& record, const KeyEvent& event, TimelineE
         out.group = u"acts"_s;
         if (event.facts.value(u"act"_s) == u"discard_message"_s)
             out.details = event.facts.value(u"reason"_s).toString();
+    } else if (event.kind == u"invoice_payment"_s) {
+        out.text = Words::tr("Other payment of this invoice: %1")
+                       .arg(statusWord(event.facts.value(u"status"_s).toString()).word);
+        out.note = Words::tr("key %1").arg(event.key);
+        out.icon = Icon::Payments;
     } else if (event.kind == u"queued"_s) {
         out.text = Words::tr("Queued for a worker");
         out.icon = Icon::Messages;
@@ -233,8 +238,10 @@ TimelineEvent wordsFor(const PaymentRecord& record, const KeyEvent& event)
     out.atUs = event.atUs;
     const QString& kind = event.kind;
     if (kind == u"claimed"_s) {
-        out.text = Words::tr("Request received by %1", "an engine's name").arg(engineOr(event, Words::tr("an engine")));
-        out.note = Words::tr("key %1").arg(record.key);
+        out.text = event.facts.contains(u"of"_s) ? Words::tr("Request received")
+                                                 : Words::tr("Request received by %1", "an engine's name")
+                                                       .arg(engineOr(event, Words::tr("an engine")));
+        out.note = Words::tr("key %1").arg(event.key.isEmpty() ? record.key : event.key);
     } else if (kind == u"accepted"_s) {
         out.text = (record.isByToken() && record.stages ? Words::tr("Accepted, %1 not charged yet")
                     : record.isByToken()                ? Words::tr("Accepted, %1 to be charged to the token")
@@ -317,9 +324,7 @@ QString eventDetails(const PaymentRecord& record, const KeyEvent& event)
         parts << Words::tr("Key %1").arg(event.key.isEmpty() ? record.key : event.key);
         if (record.merchant.isEmpty())
             parts << (event.merchant.isEmpty() ? Words::tr("not authenticated") : event.merchant);
-        const bool getsStored = event.operationId == record.operationId
-                                && (event.kind == u"claimed"_s || event.kind == u"replay"_s);
-        if (const int status = record.stored ? record.stored->responseStatus.value_or(0) : 0; getsStored && status > 0)
+        if (const int status = facts.value(u"responseStatus"_s).toInt(); status > 0)
             parts << Words::tr("stored response %1", "an HTTP status").arg(status);
         parts << facts.value(u"detail"_s).toString();
     } else {
@@ -424,6 +429,10 @@ QVector<TimelineEvent> timelineOf(const PaymentRecord& record, TimelineKind kind
         if (!isOtherKey && !record.operationId.isEmpty() && !event.operationId.isEmpty()
             && event.operationId != record.operationId)
             words.text = Words::tr("Earlier use of this key: %1").arg(words.text);
+        if (const QString of = event.facts.value(u"of"_s).toString(); !of.isEmpty() && of != record.kind) {
+            words.text = (of == u"refund"_s ? Words::tr("Refund") : stepName(of)) + u" · "_s + words.text;
+            words.icon = Icon::Key;
+        }
         if (kind != TimelineKind::Summary) {
             QStringList details{kind == TimelineKind::Raw ? rawFacts(event)
                                 : words.details.isEmpty() ? eventDetails(record, event)

@@ -3,7 +3,9 @@
 
 #include "ui/records/actions/action_words.h"
 #include "ui/records/cases/case_kinds.h"
+#include "ui/records/operation/dispute_text.h"
 #include "ui/records/payments/stage_words.h"
+#include "ui/records/transfers/movement_text.h"
 #include "ui/widgets/text/amount_reading.h"
 #include "ui/widgets/text/format.h"
 
@@ -60,7 +62,9 @@ QString sentence(const QString& code)
     if (code == u"declined"_s)
         return Words::tr("Declined by the provider");
     if (code == u"not_charged"_s)
-        return Words::tr("Manually marked as not charged");
+        return Words::tr("Confirmed as not charged");
+    if (code == u"refund_reversed"_s)
+        return Words::tr("The provider failed the refund after confirming it");
     if (code == u"provider_refused"_s)
         return Words::tr("The provider rejected the request as invalid");
     if (code == u"not_refunded"_s)
@@ -96,6 +100,30 @@ QString httpSentence(const QString& code)
 QString moneyOf(const PaymentRecord& record)
 {
     return formatter().money(record.amountMinor, record.exponent, record.currency);
+}
+
+QString sourceOfOutcome(const QString& code)
+{
+    return code == u"provider"     ? Words::tr("Provider")
+           : code == u"settlement" ? Words::tr("Settlement file")
+           : code == u"operator"   ? Words::tr("Operator")
+           : code == u"engine"     ? u"Tekil"_s
+                                   : QString();
+}
+
+QString nextActionText(const QString& code)
+{
+    static const QHash<QString, const char*> texts{
+        {u"approval"_s, QT_TRANSLATE_NOOP("PaymentWords", "Wait for the approval")},
+        {u"inquiry"_s, QT_TRANSLATE_NOOP("PaymentWords", "Wait for the status inquiry")},
+        {u"contact_provider"_s, QT_TRANSLATE_NOOP("PaymentWords", "Contact the provider")},
+        {u"transit"_s, QT_TRANSLATE_NOOP("PaymentWords", "Wait for the provider")},
+        {u"provider"_s, QT_TRANSLATE_NOOP("PaymentWords", "Wait for the provider")},
+        {u"customer"_s, QT_TRANSLATE_NOOP("PaymentWords", "Wait for the customer")},
+        {u"capture"_s, QT_TRANSLATE_NOOP("PaymentWords", "Capture or cancel the hold")},
+        {u"refund_extra"_s, QT_TRANSLATE_NOOP("PaymentWords", "Refund the extra charge")},
+        {u"submit_evidence"_s, QT_TRANSLATE_NOOP("PaymentWords", "Respond at the provider")}};
+    return texts.contains(code) ? Words::tr(texts.value(code)) : QString();
 }
 
 } // namespace
@@ -191,7 +219,14 @@ QString failureSentence(const QString& code)
 
 QString whyFailed(const PaymentRecord& record)
 {
-    return failureSentence(record.declineCode.isEmpty() ? record.failureCode : record.declineCode);
+    if (record.kind == u"withdrawal")
+        return transfers::withdrawalFailure(record.failureCode);
+    if (record.failureCode == u"not_charged" && record.outcomeSource == u"settlement")
+        return Words::tr("Not charged, according to the settlement files of %1", "the provider's name")
+            .arg(record.provider);
+    if (record.failureCode == u"not_charged" && record.outcomeSource == u"operator")
+        return Words::tr("Manually marked as not charged");
+    return failureSentence(record.failureCode);
 }
 
 QVector<EntryLine> entryLines(const QVector<LedgerLine>& entries, bool withKind)
@@ -227,6 +262,8 @@ QVector<Fact> costFactsOf(const PaymentRecord& record)
 {
     const PaymentCost& cost = record.cost;
     QVector<Fact> facts;
+    if (!record.isPayment())
+        return facts;
     const auto money = [&record](std::int64_t minor) {
         return formatter().money(minor, record.exponent, record.currency);
     };
@@ -246,10 +283,13 @@ QVector<Fact> costFactsOf(const PaymentRecord& record)
         facts << Fact{Words::tr("Extra charge"), extraChargeText(charge), true};
     add(Words::tr("Refunded"), cost.refundedMinor);
     add(Words::tr("Being refunded"), cost.refundHeldMinor);
-    add(Words::tr("Charged back"), cost.chargedBackMinor);
+    add(Words::tr("Charged back"), cost.chargedBackMinor - cost.disputedMinor);
+    add(Words::tr("Withheld for a dispute"), cost.disputedMinor);
+    if (cost.evidenceDueUs != 0)
+        facts << Fact{Words::tr("Evidence due"), timeText(cost.evidenceDueUs), true};
     if (facts.isEmpty())
         return facts;
-    facts << Fact{Words::tr("Net paid"), money(cost.netMinor), true};
+    facts << Fact{Words::tr("Net paid"), money(cost.netMinor + cost.disputedMinor), true};
     if (record.state == PaymentState::Completed)
         facts << Fact{Words::tr("Refundable"), money(cost.refundableMinor)};
     return facts;
@@ -258,45 +298,49 @@ QVector<Fact> costFactsOf(const PaymentRecord& record)
 QString sourceText(const PaymentRecord& record)
 {
     if (record.stages && record.stages->isCheckout)
-        return record.source == u"top_up"_s
-                   ? Words::tr("checkout, to top up account %1").arg(record.collectionAccountId)
-                   : Words::tr("checkout");
+        return record.source == u"top_up"_s ? Words::tr("checkout, to top up account %1").arg(record.toAccountId)
+                                            : Words::tr("checkout");
     return record.source == u"token"_s    ? Words::tr("token")
-           : record.source == u"top_up"_s ? Words::tr("token, to top up account %1").arg(record.collectionAccountId)
+           : record.source == u"top_up"_s ? Words::tr("token, to top up account %1").arg(record.toAccountId)
            : record.source == u"wallet"_s ? Words::tr("wallet %1").arg(record.accountId)
                                           : Words::tr("account %1").arg(record.accountId);
 }
 
 QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
 {
-    QVector<Fact> facts = costFactsOf(record);
-    if (record.cases.size() > 1) // a single one has its band
-        for (const Case& found : record.cases)
-            facts << Fact{Words::tr("Case"), caseTitle(found), found.isOpen};
-    if (record.state == PaymentState::Unknown) {
+    QVector<Fact> facts = record.kind == u"dispute" ? disputes::disputeFacts(record) : costFactsOf(record);
+    const auto add = [&facts](const QString& label, const QString& value, bool isKey = false) {
+        if (!value.isEmpty())
+            facts << Fact{label, value, false, isKey};
+    };
+    if (record.isUnknown())
         facts << Fact{Words::tr("Cause"), whyUnknown(record), true};
-        facts += standingFactsOf(record, nowUs);
-        facts << Fact{Words::tr("Funds"), record.isByToken() ? Words::tr("not credited until the outcome is known")
-                                                             : Words::tr("reserved until the outcome is known")};
-        facts << Fact{Words::tr("Resolved by"),
-                      Words::tr("provider response, settlement file or maker-checker approval")};
-    }
+    add(Words::tr("Next step"), nextActionText(record.nextAction));
+    facts += standingFactsOf(record, nowUs);
+    if (record.isUnknown())
+        add(Words::tr("Funds"), record.isByToken() ? Words::tr("not credited until the outcome is known")
+                                                   : Words::tr("reserved until the outcome is known"));
     facts += stageFactsOf(record);
-    if (record.status() == Shape::Failed) {
+    if (record.status() == Shape::Failed || record.shownStatus == u"Failed")
         facts << Fact{Words::tr("Failure reason"), whyFailed(record), true};
-        if (!record.declineCode.isEmpty())
-            facts << Fact{Words::tr("Decline code"), record.declineCode, false, true};
+    add(Words::tr("Decline code"), record.declineCode, true);
+    add(Words::tr("Outcome from"), sourceOfOutcome(record.outcomeSource));
+    if (record.isPayment() && record.source != u"account")
+        add(Words::tr("Paid with"), sourceText(record));
+    if (record.kind == u"withdrawal") {
+        add(Words::tr("Destination"), transfers::destinationText(record), !record.destination.isEmpty());
+        add(Words::tr("Return code"), record.reason);
     }
-    if (record.source != u"account"_s)
-        facts << Fact{Words::tr("Paid with"), sourceText(record)};
-    facts << Fact{Words::tr("Provider"), record.provider};
-    if (!record.providerReference.isEmpty())
-        facts << Fact{Words::tr("Reference"), record.providerReference, false, true};
-    facts << Fact{Words::tr("Idempotency key"), record.key, false, true};
-    facts << Fact{Words::tr("Accounts"),
-                  Words::tr("from %1 to %2").arg(record.accountId).arg(record.collectionAccountId)};
+    if (!record.isPayment())
+        add(Words::tr("Description"), record.description);
+    add(Words::tr("Provider"), record.provider);
+    add(Words::tr("Reference"), record.providerReference, true);
+    add(Words::tr("Idempotency key"), record.key, true);
+    add(Words::tr("Created"), formatter().full(record.createdUs));
     if (record.completedUs > 0)
-        facts << Fact{Words::tr("Finished"), formatter().full(record.completedUs)};
+        add(Words::tr("Finished"), formatter().full(record.completedUs));
+    if (record.returnedUs > 0)
+        add(Words::tr("Returned on"), formatter().full(record.returnedUs));
     return facts;
 }
 
@@ -304,17 +348,16 @@ QVector<Fact> requestFactsOf(const PaymentRecord& record)
 {
     const auto orDash = [](const QString& text) { return text.isEmpty() ? u"–"_s : text; };
     QVector<Fact> facts{
-        {Words::tr("Idempotency key"), record.key, false, true},
+        {Words::tr("Idempotency key"), orDash(record.key), false, true},
         {Words::tr("Merchant"), record.merchant},
-        {Words::tr("Invoice"), record.invoice, true},
+        {record.paymentId.isEmpty() ? Words::tr("Reference") : Words::tr("Invoice"), record.invoice, true},
         {Words::tr("Amount"), moneyOf(record), true},
         record.isByToken() ? Fact{Words::tr("Paid with"), sourceText(record)}
-                           : Fact{Words::tr("Account"), QString::number(record.accountId)},
-        {Words::tr("Type"), record.type},
-        {Words::tr("Customer"), orDash(record.customer)},
-        {Words::tr("Description"), orDash(record.description)},
-        {Words::tr("First received"), formatter().full(record.createdUs)},
-    };
+                           : Fact{Words::tr("Account"), QString::number(record.accountId)}};
+    if (record.isPayment())
+        facts << Fact{Words::tr("Type"), record.type} << Fact{Words::tr("Customer"), orDash(record.customer)};
+    facts << Fact{Words::tr("Description"), orDash(record.description)}
+          << Fact{Words::tr("First received"), formatter().full(record.createdUs)};
     if (!record.stored) {
         facts << Fact{Words::tr("Key record"), Words::tr("expired")};
         return facts;
@@ -330,14 +373,15 @@ QVector<Fact> requestFactsOf(const PaymentRecord& record)
 
 QString ticketSummaryOf(const PaymentRecord& record)
 {
-    const StateWord status = paymentStatus(record.status(), record.cost);
+    const StateWord status = statusWord(record.shownStatus);
     QStringList lines{
-        Words::tr("Payment %1").arg(record.operationId),
+        record.isPayment() ? Words::tr("Payment %1").arg(record.operationId)
+                           : operationTitle(record.kind, record.invoice) + u", "_s + record.operationId,
         status.word == wordOf(record.status())
             ? Words::tr("Status: %1, since %2").arg(status.word, formatter().full(record.stateSinceUs()))
             : Words::tr("Status: %1").arg(status.word),
-        Words::tr("Amount: %1").arg(moneyOf(record)),
-        Words::tr("Invoice: %1").arg(record.invoice),
+        Words::tr("Amount: %1").arg(amountText(record.amount())),
+        (record.paymentId.isEmpty() ? Words::tr("Reference: %1") : Words::tr("Invoice: %1")).arg(record.invoice),
         Words::tr("Merchant: %1, idempotency key %2").arg(record.merchant, record.key),
         Words::tr("Created: %1").arg(formatter().full(record.createdUs)),
         Words::tr("Provider: %1, reference %2")
@@ -352,6 +396,9 @@ QString ticketSummaryOf(const PaymentRecord& record)
         lines << Words::tr("Cause: %1").arg(whyUnknown(record));
     if (record.status() == Shape::Failed)
         lines << Words::tr("Failure reason: %1").arg(whyFailed(record));
+    if (const std::optional<Operation>& other = record.invoicePayment)
+        lines << Words::tr("Other payment of this invoice: %1, %2")
+                     .arg(other->operationId, statusWord(other->shownStatus).word);
     if (record.reservation)
         lines << Words::tr("Reservation: %1").arg(wordOf(shapeOf(record.reservation->state)));
     return lines.join(u'\n');

@@ -86,7 +86,7 @@ QVector<Fact> stageFactsOf(const PaymentRecord& record)
         facts << Fact{StageText::tr("Canceled"),
                       record.failureCode == u"released"_s      ? StageText::tr("the provider released the hold")
                       : record.failureCode == u"expired"_s     ? StageText::tr("the authorization expired")
-                      : record.failureCode == u"not_charged"_s ? StageText::tr("marked as not charged")
+                      : record.failureCode == u"not_charged"_s ? whyFailed(record)
                                                                : StageText::tr("on request"),
                       true};
     if (!stages.pageUrl.isEmpty()) {

@@ -52,7 +52,7 @@ Act workAct(Work work, const QStringList& operationIds, const QString& subject, 
     const bool hasText = work == Work::HandOver || work == Work::Note;
     return {statement(sql::console::desk::work,
                       {{u":act"_s, nameOf(work)},
-                       {u":ids"_s, u'{' + operationIds.join(u',') + u'}'},
+                       {u":ids"_s, QString(u"{\""_s + operationIds.join(u"\",\""_s) + u"\"}"_s)},
                        {u":words"_s, hasText ? QVariant(text) : QVariant(QMetaType::fromType<QString>())}}),
             lineOf(work, subject, text)};
 }
@@ -90,7 +90,7 @@ QString tallySentence(Work work, const Tally& tally, std::int64_t queuedSinceUs)
     case Work::Take: return Words::tr("%n assigned to you.", nullptr, tally.done);
     case Work::GiveBack: return Words::tr("%n unassigned.", nullptr, tally.done);
     case Work::HandOver: return Words::tr("%n reassigned.", nullptr, tally.done);
-    case Work::Note: return Words::tr("Note added to %n payments.", nullptr, tally.done);
+    case Work::Note: return Words::tr("Note added to %n items.", nullptr, tally.done);
     case Work::AskNow:
         return queuedSinceUs > 0
                    ? Words::tr("%n queued since %1: no running engine has the recovery role.", nullptr, tally.done)

@@ -1,5 +1,4 @@
-// What a person does with unknown payments, one or a whole outage, as one act: take, give back, hand over, note, have
-// the provider asked.
+// Assignment, notes and status inquiries for inbox items, one or a whole outage, as one action.
 #pragma once
 
 #include "ui/db/acts.h"

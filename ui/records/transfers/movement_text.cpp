@@ -1,8 +1,6 @@
 #include "ui/records/transfers/movement_text.h"
 
 #include "ui/records/payments/payment_words.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/moment.h"
 
 #include <QCoreApplication>
 
@@ -43,38 +41,12 @@ QString resolutionText(const QJsonObject& facts)
 
 QString withStatus(const QString& text, const QJsonObject& facts)
 {
-    return text + u": "_s + movementState(facts[u"status"_s].toString()).word;
+    return text + u": "_s + statusWord(facts[u"status"_s].toString()).word;
 }
 
 } // namespace
 
-StateWord movementState(const QString& status)
-{
-    if (status == u"AwaitingApproval"_s)
-        return {Shape::Waiting, MovementText::tr("Awaiting approval"), status};
-    if (status == u"Returned"_s)
-        return {Shape::Warning, MovementText::tr("Returned", "a withdrawal, by the bank"), status};
-    const std::optional<Shape> shape = statusFromName(status);
-    return {shape.value_or(Shape::Processing), shape ? wordOf(*shape) : status, status};
-}
-
-QString movementTitle(const Movement& movement)
-{
-    return (movement.isWithdrawal() ? MovementText::tr("Withdrawal %1") : MovementText::tr("Transfer %1"))
-        .arg(movement.reference);
-}
-
-QString amountText(const Amount& amount)
-{
-    return formatter().money(amount.minor, amount.exponent, amount.currency);
-}
-
-QString timeText(std::int64_t us)
-{
-    return formatter().date(us) + u' ' + formatter().shortTime(us);
-}
-
-QString destinationText(const Movement& withdrawal)
+QString destinationText(const Operation& withdrawal)
 {
     return withdrawal.destination.isEmpty() ? MovementText::tr("Default bank account") : withdrawal.destination;
 }
@@ -90,59 +62,26 @@ QString withdrawalFailure(const QString& code)
     return reasons.contains(code) ? MovementText::tr(reasons.value(code)) : payments::failureSentence(code);
 }
 
-QString nextStepText(const Movement& unknown, std::int64_t nowUs)
+QString movementAdvice(const payments::PaymentRecord& movement)
 {
-    if (unknown.isResolutionRequested)
-        return MovementText::tr("Resolution requested");
-    if (!unknown.canAsk)
-        return MovementText::tr("Contact the provider");
-    return MovementText::tr("Inquiry at %1").arg(momentText(std::max(unknown.inquiryUs, nowUs), nowUs));
-}
-
-QString movementAdvice(const Movement& movement)
-{
-    if (movement.status == u"AwaitingApproval"_s)
+    if (movement.isPayment())
+        return {};
+    if (movement.shownStatus == u"AwaitingApproval"_s)
         return MovementText::tr("The amount is reserved. Nothing is sent until finance approves.");
-    if (movement.status == u"Processing"_s)
+    if (movement.shownStatus == u"Processing"_s)
         return MovementText::tr("The amount is reserved while the provider is called.");
-    if (movement.isInTransit)
+    if (movement.nextAction == u"transit"_s)
         return MovementText::tr("In transit: the provider reports it as pending, which can take several days. The "
                                 "amount stays reserved.");
     if (movement.isUnknown())
         return MovementText::tr("The provider may have paid it, so the amount stays reserved. Do not send it again. "
                                 "Confirm the outcome with the provider.");
-    if (movement.status == u"Returned"_s)
+    if (movement.shownStatus == u"Returned"_s)
         return MovementText::tr("The bank returned it, and its entries were reversed.");
-    if (movement.status == u"Failed"_s)
+    if (movement.merchantStatus == u"Failed"_s)
         return MovementText::tr("%1. No money was moved.", "why it failed")
             .arg(withdrawalFailure(movement.failureCode));
     return {};
-}
-
-QVector<Fact> movementFacts(const Movement& movement, std::int64_t nowUs)
-{
-    QVector<Fact> facts;
-    const auto add = [&facts](const QString& label, const QString& value, bool isKey = false) {
-        if (!value.isEmpty())
-            facts << Fact{label, value, false, isKey};
-    };
-    if (movement.isUnknown()) {
-        add(MovementText::tr("Cause"), payments::reasonWords(movement.unknownReason));
-        add(MovementText::tr("Next step"), nextStepText(movement, nowUs));
-    }
-    if (movement.isWithdrawal())
-        add(MovementText::tr("Destination"), destinationText(movement), !movement.destination.isEmpty());
-    add(MovementText::tr("Description"), movement.description);
-    add(MovementText::tr("Provider reference"), movement.providerReference, true);
-    add(MovementText::tr("Idempotency key"), movement.key, true);
-    add(MovementText::tr("ID"), movement.id, true);
-    add(MovementText::tr("Created"), timeText(movement.createdUs));
-    if (movement.isWithdrawal() && movement.completedUs != 0)
-        add(MovementText::tr("Ended"), timeText(movement.completedUs));
-    if (movement.returnedUs != 0)
-        add(MovementText::tr("Returned on"), timeText(movement.returnedUs));
-    add(MovementText::tr("Return code"), movement.returnCode);
-    return facts;
 }
 
 QString transferEventText(const QJsonObject& facts)

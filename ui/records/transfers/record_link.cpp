@@ -11,11 +11,6 @@ QString withdrawalLink(const QString& withdrawalId)
     return u"withdrawal/"_s + withdrawalId;
 }
 
-QString pageOfLink(const QString& link)
-{
-    return link.contains(u'/') ? u"transfers"_s : u"payments"_s;
-}
-
 QString openLinkText(const QString& link)
 {
     if (link.startsWith(u"withdrawal/"_s))

@@ -34,9 +34,9 @@ QString destinationHistory(const WithdrawalReview& review)
 QVector<Query> reviewQueries(const QString& requestId)
 {
     const QVector<std::pair<QString, QVariant>> id{{u":request_id"_s, requestId}};
-    return {movementList().where(u"of_request"_s, id).value(u":limit"_s, 1).build(),
+    return {operationList().where(u"withdrawal"_s, {}).where(u"of_request"_s, id).value(u":limit"_s, 1).build(),
             statement(sql::console::transfers::review, id),
-            movementList()
+            operationList()
                 .where(u"withdrawal"_s, {})
                 .where(u"beside_request"_s, id)
                 .order(u"newest"_s)
@@ -50,7 +50,7 @@ std::optional<WithdrawalReview> reviewOf(const QVector<Rows>& results)
         return std::nullopt;
     const Row& row = results.at(1).front();
     const auto limit = [&row](int field) { return row.isNull(field) ? std::nullopt : std::optional(row.int64(field)); };
-    WithdrawalReview review{.withdrawal = movementOf(results.at(0).front()),
+    WithdrawalReview review{.withdrawal = operationOf(jsonOf(results.at(0).front().text(1))),
                             .timesPaid = row.int64(0),
                             .firstPaidUs = row.int64Or(1, 0),
                             .timesReturned = row.int64(2),
@@ -60,16 +60,15 @@ std::optional<WithdrawalReview> reviewOf(const QVector<Rows>& results)
                             .thresholdMinor = limit(5),
                             .dailyLimitMinor = limit(6)};
     for (const Row& other : results.at(2))
-        review.recent << movementOf(other);
+        review.recent << operationOf(jsonOf(other.text(1)));
     return review;
 }
 
 QVector<Fact> reviewFacts(const WithdrawalReview& review)
 {
-    const Movement& withdrawal = review.withdrawal;
+    const Operation& withdrawal = review.withdrawal;
     const auto money = [&withdrawal](std::optional<std::int64_t> minor) {
-        return minor ? amountText({*minor, withdrawal.amount.exponent, withdrawal.amount.currency})
-                     : ReviewText::tr("No limit");
+        return minor ? amountText({*minor, withdrawal.exponent, withdrawal.currency}) : ReviewText::tr("No limit");
     };
     QVector<Fact> facts{
         {ReviewText::tr("Destination"), destinationText(withdrawal), true, !withdrawal.destination.isEmpty()},
@@ -87,10 +86,10 @@ QVector<Fact> reviewFacts(const WithdrawalReview& review)
 QVector<Fact> recentFacts(const WithdrawalReview& review)
 {
     QVector<Fact> facts;
-    for (const Movement& other : review.recent)
+    for (const Operation& other : review.recent)
         facts << Fact{
             timeText(other.createdUs),
-            QStringList{amountText(other.amount), movementState(other.status).word, destinationText(other)}.join(
+            QStringList{amountText(other.amount()), statusWord(other.shownStatus).word, destinationText(other)}.join(
                 u" · "_s)};
     if (facts.isEmpty())
         facts << Fact{ReviewText::tr("None"), {}};

@@ -2,7 +2,7 @@
 // withdrawals.
 #pragma once
 
-#include "ui/records/transfers/movement.h"
+#include "ui/records/operation/operation.h"
 #include "ui/widgets/panels/facts_list.h"
 
 #include <optional>
@@ -10,11 +10,11 @@
 namespace tekil::ui::transfers {
 
 struct WithdrawalReview {
-    Movement withdrawal;
+    Operation withdrawal;
     std::int64_t timesPaid = 0, firstPaidUs = 0, timesReturned = 0; // of other withdrawals to its destination
     std::int64_t availableMinor = 0, reservedMinor = 0, dailyUseMinor = 0;
     std::optional<std::int64_t> thresholdMinor = {}, dailyLimitMinor = {};
-    QVector<Movement> recent = {}; // the merchant's, newest first
+    QVector<Operation> recent = {}; // the merchant's, newest first
     friend bool operator==(const WithdrawalReview&, const WithdrawalReview&) = default;
 };
 

@@ -1,0 +1,2 @@
+-- How many items wait.
+select count(*) from console.inbox

@@ -1,2 +1,0 @@
--- How many withdrawals are Unknown.
-select count(*) from console.unknown_withdrawal

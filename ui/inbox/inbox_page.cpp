@@ -1,0 +1,449 @@
+// What is chosen above and in words narrows one list. It is what is shown, what is counted and what is worked on where
+// nothing is selected.
+#include "ui/inbox/inbox_page.h"
+
+#include "sql_console.h"
+#include "ui/db/problem.h"
+#include "ui/inbox/cause_list.h"
+#include "ui/inbox/inbox_detail.h"
+#include "ui/inbox/inbox_filter.h"
+#include "ui/records/actions/bulk_subject.h"
+#include "ui/records/operation/link_list.h"
+#include "ui/records/recovery/work_dialogs.h"
+#include "ui/shell/act_words.h"
+#include "ui/widgets/tables/record_view.h"
+
+#include <QMenu>
+
+namespace tekil::ui::inbox {
+
+using namespace Qt::Literals::StringLiterals;
+using namespace recovery;
+
+namespace {
+
+constexpr qint64 kCountIntervalMs = 5'000; // of a hidden inbox's badge
+
+struct ListOrder {
+    QString column;
+    Qt::SortOrder order;
+    QString word;
+};
+
+QVector<ListOrder> orders()
+{
+    return {{kByTime, Qt::AscendingOrder, InboxPage::tr("Oldest first")},
+            {kByTime, Qt::DescendingOrder, InboxPage::tr("Newest first")},
+            {kByAmount, Qt::DescendingOrder, InboxPage::tr("Largest first")},
+            {kByAmount, Qt::AscendingOrder, InboxPage::tr("Smallest first")},
+            {kByRisk, Qt::DescendingOrder, InboxPage::tr("Highest amount × age first")},
+            {kByDeadline, Qt::AscendingOrder, InboxPage::tr("Earliest deadline first")}};
+}
+
+} // namespace
+
+MakePage inboxMaker(bool onlyUnknown)
+{
+    return [onlyUnknown](Session* session) { return new InboxPage(session, onlyUnknown); };
+}
+
+InboxPage::InboxPage(Session* session, bool onlyUnknown)
+    : ListPage(session, {.id = onlyUnknown ? u"unknown"_s : u"inbox"_s,
+                         .columns = inboxColumns,
+                         .source = new InboxSource(session, onlyUnknown),
+                         .detail = onlyUnknown ? static_cast<DetailView*>(new payments::PaymentInspector(session))
+                                               : new InboxDetail(session),
+                         .sortColumn = kByTime,
+                         .order = Qt::AscendingOrder,
+                         .syntax = inboxSyntax(),
+                         .actions = {u"resolve"_s, u"ask"_s, u"take"_s, u"note"_s, u"more"_s},
+                         .hiddenColumns = onlyUnknown ? QStringList{kByDeadline, u"role"_s} : QStringList(),
+                         .selectsMany = true,
+                         .followsPayments = onlyUnknown,
+                         .adjustExport = adjustInboxExport}),
+      m_onlyUnknown(onlyUnknown), m_ages(new ScopeChips(u"all 0 1 2 3 4"_s.split(u' '))), m_causes(new CauseList),
+      m_order(new Button({}))
+{
+    column()->insertWidget(1, m_causes);
+    column()->insertWidget(2, m_ages);
+    addMenus();
+    addKey(u"P"_s, u"ask"_s);
+    addKey(u"O"_s, u"note"_s);
+    addKey(u"T"_s, u"take"_s);
+    connect(m_ages, &ScopeChips::scopeChosen, this, &InboxPage::requery);
+    connect(m_causes, &CauseList::causeChosen, this, [this] {
+        if (m_causes->chosen()) { // all of it is meant, so no single record stays open
+            table()->clearSelection();
+            Q_EMIT inspectorWanted(false);
+        }
+        requery();
+    });
+    connect(table(), &RecordTable::activated, this, [this](const QString& id) {
+        const RelatedRecord place = placeOfKind(id.section(u'/', 0, 0), id.section(u'/', 1));
+        if (!isRecordId(id))
+            Q_EMIT recordWanted(place.page, place.record);
+    });
+    connect(session, &Session::changedThrottled, this, [this] { m_isCountDue = true; });
+    connect(session, &Session::workChanged, this, &InboxPage::readCount);
+    start();
+    readCount();
+}
+
+void InboxPage::addMenus()
+{
+    const auto fill = [this](const QString& id, const std::function<void(QMenu*)>& addEntries) {
+        auto* entries = new QMenu(acts()->button(id));
+        connect(entries, &QMenu::aboutToShow, this, [entries, addEntries] {
+            entries->clear();
+            addEntries(entries);
+        });
+        acts()->button(id)->setMenu(entries);
+    };
+    fill(u"resolve"_s, [this](QMenu* entries) {
+        entries->addAction(tr("The provider executed them…"), this, [this] { trigger(u"executed"_s); });
+        entries->addAction(tr("The provider did not execute them…"), this, [this] { trigger(u"notExecuted"_s); });
+    });
+    fill(u"more"_s, [this](QMenu* entries) {
+        entries->addAction(tr("Reassign…"), this, &InboxPage::handOver)
+            ->setEnabled(acts()->button(u"take"_s)->isEnabled());
+        entries->addAction(tr("Paste a list of executed operations…"), this, [this] { resolveMany(true, {}); });
+        entries->addAction(tr("Paste a list of operations that were not executed…"), this,
+                           [this] { resolveMany(false, {}); });
+    });
+    // The button names the order, also where no column header can.
+    auto* menu = new QMenu(m_order);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
+        menu->clear();
+        for (const ListOrder& one : orders()) {
+            QAction* action = menu->addAction(one.word, this, [this, one] {
+                table()->setSort(one.column, one.order);
+                Q_EMIT table()->sortRequested(one.column, one.order);
+            });
+            action->setCheckable(true);
+            action->setChecked(one.word == m_order->text());
+        }
+    });
+    m_order->setMenu(menu);
+    filterBar()->row()->addWidget(m_order);
+}
+
+void InboxPage::showOrder()
+{
+    for (const ListOrder& one : orders())
+        if (one.column == table()->sortColumn() && one.order == table()->sortOrder())
+            m_order->setText(one.word);
+    m_order->setAccessibleName(tr("Sort: %1").arg(m_order->text()));
+}
+
+void InboxPage::showAges()
+{
+    const QStringList words{tr("Under 5 min"), tr("5 to 30 min"), tr("30 min to 2 h"), tr("2 to 24 h"),
+                            tr("Over 24 h")};
+    const auto count = [this](const Sums& sums) { return m_summary.isRead ? static_cast<int>(sums.items) : -1; };
+    m_ages->setWord(u"all"_s, tr("All"), count(m_summary.all));
+    for (int age = 0; age < kAges; ++age)
+        m_ages->setWord(QString::number(age), words.at(age), count(m_summary.ages.at(static_cast<std::size_t>(age))));
+    m_ages->setAccessibleName(tr("Age"));
+}
+
+QString InboxPage::subtitle() const
+{
+    const QStringList sums = m_summary.unknown.money.texts();
+    return sums.isEmpty() || !m_onlyUnknown ? QString() : tr("At risk: %1").arg(sums.join(u" · "_s));
+}
+
+void InboxPage::showFiltered(const QString& filter)
+{
+    m_ages->choose(u"all"_s);
+    m_causes->clearChoice();
+    source()->narrow(chosen());
+    ListPage::showFiltered(filter == u"tab:refunds"       ? u"kind:refund"_s
+                           : filter == u"tab:withdrawals" ? u"kind:withdrawal"_s
+                                                          : filter);
+    requery();
+}
+
+void InboxPage::refreshRows()
+{
+    model()->refresh();
+    readSummary();
+}
+
+// One at a time: cancelling the previous one would leave a large outage without any.
+void InboxPage::readSummary()
+{
+    m_isSummaryDue = std::exchange(m_isReadingSummary, true);
+    if (m_isSummaryDue)
+        return;
+    session()->ask(Lane::Read, {summaryQuery(m_onlyUnknown)}, this, [this](const Answer& got) {
+        m_isReadingSummary = false;
+        if (got.failed())
+            return; // the list reports it
+        m_summary = summaryOf(got);
+        m_causes->setReading(m_summary, session()->serverNowUs());
+        showAges();
+        setCount(m_summary.all.items);
+        if (source()->narrow(chosen())) // an outage that goes on is the same choice, with more operations
+            model()->refresh();
+        if (m_isSummaryDue)
+            readSummary();
+        updateSoon();
+    });
+}
+
+// The window counts Unknown operations itself, from the engines' counters.
+void InboxPage::readCount()
+{
+    if (m_onlyUnknown || isVisible() || !session()->state().reads()
+        || !whyNot(session()->facts().role, u"operations"_s).isEmpty())
+        return;
+    m_isCountDue = false;
+    m_sinceCount.start();
+    session()->ask(Lane::Read, kept({statement(sql::console::inbox::count)}), this, [this](const Answer& got) {
+        if (!got.failed())
+            setCount(got.rows.front().front().int64(0));
+    });
+}
+
+void InboxPage::setCount(std::int64_t count)
+{
+    if (!m_onlyUnknown && std::exchange(m_count, static_cast<int>(count)) != count)
+        Q_EMIT badgeChanged();
+}
+
+void InboxPage::tick()
+{
+    ListPage::tick();
+    if (m_isCountDue && (!m_sinceCount.isValid() || m_sinceCount.hasExpired(kCountIntervalMs)))
+        readCount();
+}
+
+Narrowed InboxPage::chosen() const
+{
+    Narrowed chosen;
+    if (const Cause* cause = m_causes->chosen())
+        chosen.cause = Cause{cause->provider, cause->reason, cause->firstUs, cause->lastUs, {}};
+    if (m_causes->isSinglesChosen())
+        chosen.ids = m_summary.singleIds;
+    if (m_ages->chosen() != u"all")
+        chosen.age = m_ages->chosen().toInt();
+    chosen.words = filter();
+    return chosen;
+}
+
+void InboxPage::requery()
+{
+    source()->narrow(chosen());
+    showOrder();
+    ListPage::requery();
+}
+
+EmptyText InboxPage::emptyText() const
+{
+    if (chosen() != Narrowed())
+        return {EmptyText::Kind::NothingMatches, tr("No items match."),
+                !filter().isEmpty()     ? tr("Clear the filter to see all items.")
+                : m_causes->hasChoice() ? tr("The list is limited to the cause chosen above.")
+                                        : tr("The list is limited to the age chosen above."),
+                tr("Show all")};
+    if (m_onlyUnknown)
+        return {EmptyText::Kind::AllDone,
+                tr("Nothing is Unknown."),
+                tr("Every payment, refund and withdrawal has a known outcome."),
+                {}};
+    return {EmptyText::Kind::AllDone, tr("Nothing is waiting."), tr("Work that needs an operator appears here."), {}};
+}
+
+void InboxPage::onEmptyAction()
+{
+    m_ages->choose(u"all"_s);
+    m_causes->clearChoice();
+    filterBar()->clear();
+    requery();
+}
+
+// The selection, or all that is listed of a chosen cause; never that in place of a selected item which has ended.
+// Of very many a part is worked on, the oldest first.
+InboxPage::Subjects InboxPage::subjects() const
+{
+    Subjects subjects{table()->selectedRows(), false, 0};
+    subjects.isCause = subjects.rows.isEmpty() && !table()->isSelectionAway() && m_causes->chosen();
+    const auto total = model()->total();
+    subjects.count = subjects.isCause ? total ? total->count : 0 : subjects.rows.size();
+    return subjects;
+}
+
+// Only Unknown operations have a count of inquiries.
+bool InboxPage::hasUnknown(const Subjects& subjects) const
+{
+    const int inquiries = model()->columnOf(u"asked"_s);
+    return subjects.isCause
+           || std::ranges::any_of(subjects.rows, [&](int row) { return model()->raw(row, inquiries).isValid(); });
+}
+
+void InboxPage::updateActions()
+{
+    const Subjects subjects = this->subjects();
+    const bool isPart = subjects.isCause && subjects.count > kMostIds, isTooMany = !isPart && subjects.count > kMostIds;
+    const int many = static_cast<int>(isPart ? kMostIds : subjects.count);
+    acts()->setSelectionText(isPart
+                                 ? tr("Oldest %1 of %2").arg(formatter().count(many), formatter().count(subjects.count))
+                             : subjects.isCause ? tr("%n with the same cause", nullptr, many)
+                             : many > 1         ? tr("%n selected", nullptr, many)
+                                                : QString());
+    acts()->button(u"take"_s)->setText(
+        isAllMine(*model(), subjects.rows, session()->facts().login) ? tr("Unassign") : tr("Assign to me"));
+    const QString blocked = obstacle();
+    const bool isAllowed = many > 0 && !isTooMany && blocked.isEmpty();
+    for (const QString& action : {u"take"_s, u"note"_s})
+        acts()->setAllowed(action, isAllowed);
+    for (const QString& action : {u"resolve"_s, u"ask"_s})
+        acts()->setAllowed(action, isAllowed && hasUnknown(subjects));
+    acts()->setAllowed(u"more"_s, blocked.isEmpty());
+    acts()->setReason(!blocked.isEmpty()           ? blocked
+                      : isTooMany                  ? tr("Select at most %1 items.").arg(formatter().count(kMostIds))
+                      : many > 0                   ? QString()
+                      : subjects.isCause           ? tr("The list is loading.")
+                      : table()->isSelectionAway() ? tr("The selected items are no longer listed.")
+                                                   : tr("Select items or a cause."));
+}
+
+void InboxPage::trigger(const QString& id)
+{
+    if (id == u"ask"_s)
+        return forSubjects([this](const QStringList& ids) { send(Work::AskNow, ids); });
+    if (id == u"note"_s)
+        return addNote();
+    if (id == u"take"_s) {
+        const bool back = isAllMine(*model(), table()->selectedRows(), session()->facts().login);
+        return forSubjects([this, back](const QStringList& ids) { send(back ? Work::GiveBack : Work::Take, ids); });
+    }
+    if (id != u"executed"_s && id != u"notExecuted"_s)
+        return; // a button with a menu
+    forSubjects([this, id](QStringList ids) {
+        ids.removeIf([](const QString& one) { return !isRecordId(one); });
+        if (!ids.isEmpty())
+            resolveMany(id == u"executed"_s, ids);
+    });
+}
+
+void InboxPage::resolveMany(bool isExecuted, const QStringList& ids)
+{
+    const QString kind = isExecuted ? u"resolve_many_charged"_s : u"resolve_many_not_charged"_s;
+    auto* dialog = new actions::RequestDialog(session(), kind, actions::bulkSubject(kind, ids), this);
+    connect(dialog, &actions::RequestDialog::requested, this, [this] {
+        showResult(MessageBand::Kind::Quiet, tr("The request awaits approval."),
+                   tr("Follow it on the Approvals page."));
+        refreshNow();
+    });
+    dialog->open();
+}
+
+// All of a cause are read anew, also what the list has not read yet, and no more than were counted.
+void InboxPage::forSubjects(std::function<void(const QStringList&)> then)
+{
+    const Subjects subjects = this->subjects();
+    if (!subjects.isCause)
+        return then(table()->selectedIds());
+    const int most = static_cast<int>(std::min<std::int64_t>(subjects.count, kMostIds));
+    const std::optional<Query> query = source()->idsQuery(most);
+    if (!query)
+        return; // the list says so
+    session()->ask(Lane::Inspector, {*query}, this, [this, then](const Answer& got) {
+        if (got.failed()) {
+            const Problem problem = problemOf(*got.error);
+            return showResult(MessageBand::Kind::Failed, tr("Nothing was changed.") + u' ' + problem.what,
+                              problem.whatToDo);
+        }
+        QStringList all;
+        for (const Row& row : got.rows.front())
+            all << row.text(0).section(u'/', 1); // a cause has only operations
+        then(all);
+    });
+}
+
+QString InboxPage::subjectLine() const
+{
+    const QStringList ids = table()->selectedIds();
+    if (const int row = model()->rowOf(ids.value(0)); ids.size() == 1)
+        return (model()->raw(row, model()->columnOf(u"kind"_s)).toString() + u' '
+                + model()->raw(row, model()->columnOf(u"invoice"_s)).toString())
+            .trimmed();
+    const Cause* cause = m_causes->chosen();
+    return ids.isEmpty() && cause ? causeSentence(*cause, session()->serverNowUs())
+                                  : tr("%n items", nullptr, static_cast<int>(ids.size()));
+}
+
+void InboxPage::addNote()
+{
+    // What it is about is fixed before anything is written: the list goes on meanwhile.
+    forSubjects([this, subject = subjectLine()](const QStringList& ids) {
+        if (ids.isEmpty())
+            return;
+        auto* dialog = new NoteDialog(this, subject);
+        connect(dialog, &NoteDialog::noteGiven, this,
+                [this, ids](const QString& note) { send(Work::Note, ids, note); });
+        dialog->open();
+    });
+}
+
+void InboxPage::handOver()
+{
+    forSubjects([this, subject = subjectLine()](const QStringList& ids) {
+        if (ids.isEmpty())
+            return;
+        auto* dialog = new HandOverDialog(session(), this, subject);
+        connect(dialog, &HandOverDialog::personChosen, this,
+                [this, ids](const QString& login) { send(Work::HandOver, ids, login); });
+        dialog->open();
+    });
+}
+
+void InboxPage::send(Work work, const QStringList& ids, const QString& text)
+{
+    if (ids.isEmpty())
+        return;
+    const QString subject = ids.size() == 1 && ids == table()->selectedIds()
+                                ? subjectLine()
+                                : tr("%n items", nullptr, static_cast<int>(ids.size()));
+    submit(workAct(work, ids, subject, text), [this, work](const ActState& state) {
+        if (state.kind != ActState::Kind::Answered)
+            return;
+        const Tally tally = tallyOf(state.answer);
+        if (work != Work::AskNow)
+            return showTally(work, tally, false);
+        // The page's summary may be old or not loaded yet, so check now that an engine will run the inquiries.
+        resultBand()->hide();
+        session()->ask(Lane::Inspector, {engineAsksQuery()}, this, [this, tally](const Answer& got) {
+            showTally(Work::AskNow, tally, !got.failed() && !got.rows.front().front().boolean(0));
+        });
+    });
+}
+
+void InboxPage::showTally(Work work, const Tally& tally, bool isQueued)
+{
+    showResult(tally.refused.isEmpty() && !isQueued ? MessageBand::Kind::Quiet : MessageBand::Kind::Warning,
+               tallySentence(work, tally, isQueued ? session()->serverNowUs() : 0), tallyRefusals(tally));
+}
+
+QString InboxPage::countText(std::int64_t count, bool isExact) const
+{
+    return isExact ? tr("%n items in total", nullptr, static_cast<int>(count))
+                   : tr("%1 or more items").arg(formatter().count(count));
+}
+
+void InboxPage::retranslate()
+{
+    filterField()->setPlaceholderText(
+        tr("field:value, for example kind:refund or amount>%1").arg(formatter().amount(100'000, 2)));
+    filterField()->setToolTip(
+        u"kind: assignee: role: invoice: key: merchant: provider: currency: amount> created: id:"_s);
+    acts()->button(u"resolve"_s)->setText(tr("Resolve"));
+    acts()->button(u"ask"_s)->setText(tr("Inquire now"));
+    acts()->button(u"note"_s)->setText(tr("Add note…"));
+    acts()->button(u"more"_s)->setText(tr("More"));
+    showAges();
+    showOrder();
+}
+
+} // namespace tekil::ui::inbox

@@ -1,0 +1,79 @@
+// The inbox: everything that waits for an operator, with the same tools for every kind. The Unknown page is the same
+// list, limited to operations without an outcome.
+#pragma once
+
+#include "ui/inbox/inbox_source.h"
+#include "ui/lists/list_page.h"
+#include "ui/records/recovery/work_store.h"
+
+#include <QElapsedTimer>
+
+namespace tekil::ui::inbox {
+
+class CauseList;
+
+class InboxPage : public ListPage {
+    Q_OBJECT
+public:
+    InboxPage(Session* session, bool onlyUnknown);
+
+    QString word() const override { return m_onlyUnknown ? tr("Unknown") : tr("Inbox"); }
+    Icon icon() const override { return m_onlyUnknown ? Icon::Unknown : Icon::Import; }
+    int badge() const override { return m_count; }
+    void tick() override;
+    void showFiltered(const QString& filter) override; // also "tab:refunds" and "tab:withdrawals", as alarms name them
+
+    const InboxSummary& summary() const { return m_summary; }
+    ScopeChips* ages() const { return m_ages; }
+    CauseList* causes() const { return m_causes; }
+    Button* orderButton() const { return m_order; }
+
+private:
+    // What the actions are about.
+    struct Subjects {
+        QVector<int> rows; // selected
+        bool isCause; // nothing is, and all that is listed of the chosen cause is meant
+        std::int64_t count;
+    };
+
+    EmptyText emptyText() const override;
+    QString countText(std::int64_t count, bool isExact) const override;
+    QString subtitle() const override;
+    void retranslate() override;
+    void requery() override;
+    void refreshRows() override;
+    void onEmptyAction() override;
+    void updateActions() override;
+    void trigger(const QString& id) override;
+
+    InboxSource* source() const { return static_cast<InboxSource*>(spec().source); }
+    void addMenus();
+    void showOrder();
+    void showAges();
+    void readSummary();
+    void readCount();
+    void setCount(std::int64_t count);
+    Narrowed chosen() const;
+    Subjects subjects() const;
+    bool hasUnknown(const Subjects& subjects) const;
+    QString subjectLine() const;
+    void forSubjects(std::function<void(const QStringList&)> then);
+    void resolveMany(bool isExecuted, const QStringList& ids); // without ids, from a pasted list
+    void addNote();
+    void handOver();
+    void send(recovery::Work work, const QStringList& ids, const QString& text = {});
+    void showTally(recovery::Work work, const recovery::Tally& tally, bool isQueued);
+
+    const bool m_onlyUnknown;
+    InboxSummary m_summary;
+    ScopeChips* m_ages;
+    CauseList* m_causes;
+    Button* m_order;
+    QElapsedTimer m_sinceCount;
+    int m_count = 0;
+    bool m_isCountDue = true, m_isReadingSummary = false, m_isSummaryDue = false;
+};
+
+MakePage inboxMaker(bool onlyUnknown);
+
+} // namespace tekil::ui::inbox

@@ -1,0 +1,106 @@
+#include "ui/transactions/disputes_page.h"
+
+#include "sql_console.h"
+#include "ui/records/operation/dispute_text.h"
+#include "ui/records/payments/payment_inspector.h"
+#include "ui/widgets/text/format.h"
+
+namespace tekil::ui::transactions {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+QVector<Column> disputeColumns()
+{
+    QVector<Column> columns{{u"state"_s, DisputesPage::tr("Status"), ColumnKind::State, 144, true, false, false},
+                            {u"due"_s, DisputesPage::tr("Evidence due"), ColumnKind::Time, 150, false, true, false},
+                            {u"amount"_s, DisputesPage::tr("Amount"), ColumnKind::Money, 104, false, false, false},
+                            {u"currency"_s, {}, ColumnKind::Currency, 44},
+                            {u"invoice"_s, DisputesPage::tr("Invoice"), ColumnKind::Text, 110},
+                            {u"reason"_s, DisputesPage::tr("Reason"), ColumnKind::Text, 170},
+                            {u"merchant"_s, DisputesPage::tr("Merchant"), ColumnKind::Text, 110},
+                            {u"provider"_s, DisputesPage::tr("Provider"), ColumnKind::Text, 90},
+                            {u"reference"_s, DisputesPage::tr("Reference"), ColumnKind::Text, 150}};
+    for (int column = 5; column < columns.size(); ++column) {
+        columns[column].secondary = true;
+        columns[column].dropOrder = column - 4;
+    }
+    return columns;
+}
+
+class DisputeSource : public ListSource {
+public:
+    using ListSource::ListSource;
+
+private:
+    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override
+    {
+        ListQuery list(sql::console::records::disputes);
+        if (request.query.filter == u"open"_s || request.query.filter == u"closed"_s)
+            list.where(request.query.filter, {});
+        return QVector<Query>{paged(list, request, {u":cursor_us"_s, u":cursor_id"_s})};
+    }
+
+    RecordRow rowOf(const Row& row) const override
+    {
+        const Operation dispute = operationOf(jsonOf(row.text(1)));
+        const auto text = [](const QString& value) { return value.isEmpty() ? QVariant() : QVariant(value); };
+        RecordRow record;
+        record.id = dispute.operationId;
+        record.cursor = QString::number(row.int64(3)) + u' ' + dispute.operationId;
+        record.cells = {QVariant::fromValue(statusWord(dispute.shownStatus)),
+                        dispute.deadlineUs == 0 ? QVariant() : QVariant(static_cast<qint64>(dispute.deadlineUs)),
+                        QVariant::fromValue(dispute.amount()),
+                        dispute.currency,
+                        dispute.invoice,
+                        text(disputes::disputeReason(dispute.reason)),
+                        dispute.merchant,
+                        dispute.provider,
+                        text(dispute.providerReference)};
+        record.pending = row.boolean(2);
+        return record;
+    }
+};
+
+} // namespace
+
+DisputesPage::DisputesPage(Session* session)
+    : ListPage(session, {.id = u"disputes"_s,
+                         .columns = disputeColumns,
+                         .source = new DisputeSource(session),
+                         .detail = new payments::PaymentInspector(session),
+                         .sortColumn = u"due"_s,
+                         .order = Qt::AscendingOrder,
+                         .scopes = {u"open"_s, u"closed"_s, u"all"_s}})
+{
+    start();
+}
+
+EmptyText DisputesPage::emptyText() const
+{
+    const QString sources = tr("Disputes come from provider events and settlement files. To enter one from an e-mail, "
+                               "open its payment and choose Record dispute.");
+    if (filter() == u"open"_s)
+        return {EmptyText::Kind::AllDone, tr("No open disputes."), sources, {}};
+    return {EmptyText::Kind::NothingYet,
+            filter() == u"closed"_s ? tr("No closed disputes.") : tr("No disputes yet."),
+            sources,
+            {}};
+}
+
+QString DisputesPage::countText(std::int64_t count, bool isExact) const
+{
+    return isExact ? tr("%n disputes in total", nullptr, static_cast<int>(count))
+                   : tr("%1 or more disputes").arg(formatter().count(count));
+}
+
+void DisputesPage::retranslate()
+{
+    scopes()->setWord(u"open"_s, tr("Open"));
+    scopes()->setWord(u"closed"_s, tr("Closed"));
+    scopes()->setWord(u"all"_s, tr("All"));
+    scopes()->setAccessibleName(tr("Dispute filter"));
+}
+
+} // namespace tekil::ui::transactions

@@ -1,0 +1,22 @@
+// The Disputes page: the nearest evidence deadline comes first.
+#pragma once
+
+#include "ui/lists/list_page.h"
+
+namespace tekil::ui::transactions {
+
+class DisputesPage : public ListPage {
+    Q_OBJECT
+public:
+    explicit DisputesPage(Session* session);
+
+    QString word() const override { return tr("Disputes"); }
+    Icon icon() const override { return Icon::Question; }
+
+private:
+    EmptyText emptyText() const override;
+    QString countText(std::int64_t count, bool isExact) const override;
+    void retranslate() override;
+};
+
+} // namespace tekil::ui::transactions
