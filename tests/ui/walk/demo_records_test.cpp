@@ -1,0 +1,195 @@
+// Over the demo's history: every page says the same about a record, and search finds every identifier on screen.
+#include "tests/support/test_main.h"
+#include "tests/support/ui_console.h"
+#include "tests/ui/walk/confined_demo.h"
+#include "tests/ui/walk/operators.h"
+#include "ui/actions/request_detail.h"
+#include "ui/reports/report.h"
+#include "ui/shell/appearance.h"
+#include "ui/widgets/panels/inspector_header.h"
+
+#include <QTabBar>
+
+using namespace tekil::test;
+using namespace tekil::ui;
+using namespace Qt::Literals::StringLiterals;
+
+class DemoRecordsTest : public QObject {
+    Q_OBJECT
+
+    QStringList listed(const std::string& query) const
+    {
+        return QString::fromStdString(m_demo->sql("select string_agg(x::text, ' ') from (" + query + ") q (x)"))
+            .split(u' ', Qt::SkipEmptyParts);
+    }
+    // The oldest record of each kind and status that traffic no longer changes, and the partial captures.
+    QStringList unusualRecords() const
+    {
+        return listed(
+            "(select distinct on (kind, shown_status, amount_minor = requested_minor) record_id from console.record "
+            "where created_at < now() - interval '5 min' and status <> 'Processing' "
+            "order by kind, shown_status, amount_minor = requested_minor, created_at)");
+    }
+    payments::PaymentRecord open(const QString& id) const
+    {
+        m_window->showPage(u"record"_s);
+        m_window->page()->open(id);
+        settle();
+        return recordIn(m_window.get())->record().value_or(payments::PaymentRecord{});
+    }
+    // "Status 1.00 TRY" of the current list's row for a record.
+    QString rowOf(const QString& id) const
+    {
+        settle();
+        const RecordModel* model = static_cast<ListPage*>(m_window->page())->model();
+        for (int row = 0; row < model->rowCount(); ++row)
+            if (model->recordId(row).section(u' ', 0, 0).section(u'/', 1) == id || model->recordId(row) == id)
+                return model->index(row, model->columnOf(u"state"_s)).data().toString() + u' '
+                       + amountText(model->raw(row, model->columnOf(u"amount"_s)).value<Amount>());
+        return u"not listed"_s;
+    }
+    bool isInStatement(const payments::PaymentRecord& record) const
+    {
+        const QDate day = QDateTime::fromMSecsSinceEpoch(record.completedUs / 1'000, QTimeZone::utc()).date();
+        const TableExport table = reports::reportTable(reports::Report::Statement,
+                                                       {day, day, QTimeZone::utc(), record.accountId});
+        bool isListed = false;
+        m_window->session()->ask(Lane::Read, {table.limitedTo(10'000)}, m_window.get(), [&](const Answer& got) {
+            for (const Row& row : got.rows.value(0)) {
+                const QVariantList cells = table.cells(row);
+                isListed = isListed
+                           || (cells.contains(record.invoice) && std::ranges::any_of(cells, [&](const QVariant& cell) {
+                                   return std::abs(cell.value<Amount>().minor)
+                                          == record.effectiveMinor - record.cost.adjustedMinor;
+                               }));
+            }
+        });
+        settle();
+        return isListed;
+    }
+    // The ids, keys and references in the first rows of the visible tables.
+    void collectIdentifiers(const QString& where, QMap<QString, QString>& identifiers) const
+    {
+        constexpr int kRows = 3;
+        settle();
+        for (const RecordTable* table : m_window->findChildren<RecordTable*>()) {
+            const RecordModel* model = table->model();
+            for (int column = 0; table->isVisible() && column < model->columnCount(); ++column) {
+                const Column& spec = model->columns().at(column);
+                if (spec.kind != ColumnKind::Id && spec.kind != ColumnKind::Key && spec.id != u"invoice"
+                    && spec.id != u"reference")
+                    continue;
+                for (int row = 0; row < std::min(kRows, model->rowCount()); ++row)
+                    if (const QString text = model->raw(row, column).toString(); !text.isEmpty())
+                        identifiers.insert(spec.kind == ColumnKind::Id ? text.right(8) : text, where + u'/' + spec.id);
+            }
+        }
+    }
+
+    std::unique_ptr<walk::ConfinedDemo> m_demo;
+    std::unique_ptr<MainWindow> m_window;
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        m_demo = std::make_unique<walk::ConfinedDemo>();
+        applyAppearance(Language::English);
+        m_window = std::make_unique<MainWindow>(m_demo->place(), QString(), m_demo->engine(), allPages());
+        m_window->setAttribute(Qt::WA_DeleteOnClose, false);
+        m_window->show();
+        walk::signInAs(m_window.get(), u"finance"_s);
+        m_window->session()->setPaused(true); // the traffic would keep it reading
+    }
+    void cleanupTestCase()
+    {
+        m_window.reset();
+        m_demo.reset();
+    }
+
+    void listSearchRecordCustomerAndReportAgree()
+    {
+        QSet<QString> statuses;
+        for (const QString& id : unusualRecords()) {
+            const payments::PaymentRecord record = open(id);
+            const QString status = statusWord(record.shownStatus).word, amount = amountText(record.amount());
+            const QString both = status + u' ' + amount,
+                          header = m_window->page()->findChild<InspectorHeader*>()->accessibleName();
+            QVERIFY2(header.startsWith(status) && header.endsWith(amount), qPrintable(header));
+            const FindHit hit = search(m_window.get(), id, u"record"_s).value(0);
+            QCOMPARE(hit.detail.section(u" · "_s, 0, 0) + u' ' + hit.amount, both);
+            m_window->showPage(record.kind + u's');
+            m_window->page()->showFiltered(record.kind == u"dispute" ? u"all"_s : u"id:"_s + id);
+            QCOMPARE(rowOf(id), both);
+            for (const FindHit& customer : search(m_window.get(), id, u"customers"_s).mid(0, 1)) {
+                m_window->showPage(u"customers"_s);
+                m_window->page()->open(customer.id);
+                settle();
+                for (auto* events = static_cast<ListPage*>(m_window->page())->model(); events->canFetchMore({});
+                     settle())
+                    events->fetchMore({});
+                QCOMPARE(rowOf(id), both);
+            }
+            if (record.isPayment() && record.merchantStatus == u"Completed")
+                QVERIFY2(isInStatement(record), qPrintable(both));
+            statuses << record.shownStatus;
+        }
+        for (const QString& wanted :
+             u"ChargedTwice Disputed ChargedBack PartlyRefunded Adjusted Returned Unknown"_s.split(u' '))
+            QVERIFY2(statuses.contains(wanted), qPrintable(wanted));
+    }
+
+    void anApprovalAgreesWithItsPayment()
+    {
+        const QStringList requests = listed("select request_id || '/' || operation_id from tekil.action_request "
+                                            "where operation_id is not null");
+        QVERIFY(!requests.isEmpty());
+        for (const QString& pair : requests) {
+            const payments::PaymentRecord record = open(pair.section(u'/', 1));
+            m_window->showPage(u"approvals"_s);
+            m_window->page()->open(pair.section(u'/', 0, 0));
+            settle();
+            const actions::RequestRecord request = WholeConsole::approvals(m_window.get())->detail()->record().value();
+            QCOMPARE(payments::paymentStatus(request.paymentStatus.value(), request.cost).code, record.shownStatus);
+            QCOMPARE(request.cost.chargedMinor, record.effectiveMinor);
+        }
+    }
+
+    void everyIdentifierOnScreenIsFound()
+    {
+        QMap<QString, QString> identifiers; // and where each is shown
+        for (const QString& id : unusualRecords()) {
+            const payments::PaymentRecord record = open(id);
+            for (const QString& text : {id, record.invoice, record.key, record.providerReference, record.destination})
+                identifiers.insert(text, u"record"_s);
+            for (const payments::ExtraCharge& charge : record.extraCharges)
+                identifiers.insert(charge.reference, u"extra charge"_s);
+            for (const payments::KeyEvent& event : record.events)
+                identifiers.insert(event.key, u"history"_s);
+        }
+        for (const QString& pageId :
+             u"inbox unknown payments refunds transfers withdrawals disputes accounts reconciliation messages"_s.split(
+                 u' ')) {
+            m_window->showPage(pageId);
+            m_window->page()->showFiltered({});
+            if (pageId == u"accounts")
+                m_window->page()->open(u"101"_s);
+            collectIdentifiers(pageId, identifiers);
+        }
+        m_window->showPage(u"reconciliation"_s);
+        using Tab = reconciliation::ReconciliationPage::Tab;
+        for (const Tab tab : {Tab::Proposals, Tab::Payouts, Tab::Clearing, Tab::Files}) {
+            static_cast<reconciliation::ReconciliationPage*>(m_window->page())->showTab(tab);
+            collectIdentifiers(u"reconciliation %1"_s.arg(static_cast<int>(tab)), identifiers);
+        }
+        identifiers.remove({});
+        QVERIFY(identifiers.size() > 100);
+        QStringList missing;
+        for (auto one = identifiers.cbegin(); one != identifiers.cend(); ++one)
+            if (search(m_window.get(), one.key()).isEmpty())
+                missing << one.value() + u": "_s + one.key();
+        QVERIFY2(missing.isEmpty(), qPrintable(missing.join(u"; "_s)));
+    }
+};
+
+TEKIL_TEST(DemoRecordsTest)
+#include "demo_records_test.moc"
