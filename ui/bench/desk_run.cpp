@@ -1,12 +1,13 @@
 // Keys and clicks go in as events; a step is over when what it asked for has been painted.
 #include "ui/bench/desk_run.h"
 
+#include "ui/inbox/inbox_page.h"
 #include "ui/insights/insights_page.h"
 #include "ui/insights/period_picker.h"
 #include "ui/metrics/metrics_page.h"
 #include "ui/pages/all_pages.h"
 #include "ui/payments/payments_page.h"
-#include "ui/records/payments/payment_inspector.h"
+#include "ui/record/record_page.h"
 #include "ui/shell/find_box.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/inputs/field.h"
@@ -71,7 +72,8 @@ public:
     {
         const bool entered = signIn();
         m_result.times.signInStall = m_beat.takeLongest();
-        const bool done = entered && lookUp() && narrow() && turnPages() && openCharts() && openInsights();
+        const bool done = entered && lookUp() && openRecords() && openInbox() && narrow() && turnPages() && openCharts()
+                          && openInsights();
         m_result.times.longestStall = m_beat.takeLongest();
         if (!done)
             m_result.problem = m_doing + u" did not come to its end"_s;
@@ -135,11 +137,16 @@ private:
         return qobject_cast<payments::PaymentsPage*>(m_window->page(u"payments"_s));
     }
 
+    const payments::PaymentInspector* recordPanel() const
+    {
+        return qobject_cast<record::RecordPage*>(m_window->page(u"record"_s))->panel();
+    }
+
     bool lookUp()
     {
         m_window->showPage(u"payments"_s);
         rest();
-        auto* inspector = qobject_cast<payments::PaymentInspector*>(payments()->inspector());
+        const payments::PaymentInspector* inspector = recordPanel();
         Field* field = m_window->topBar()->findBox()->field();
         for (const QString& key : m_run.keys) {
             const auto us = time(
@@ -153,12 +160,50 @@ private:
             if (!us)
                 return false;
             m_result.times.lookupsUs << *us;
+            m_records << inspector->recordId();
+        }
+        return true;
+    }
+
+    bool openRecords()
+    {
+        for (const QString& id : std::as_const(m_records)) {
+            const auto us = time(
+                u"opening "_s + id, [&] { m_window->page(u"record"_s)->open(id); },
+                [&] { return recordPanel()->record() && recordPanel()->record()->operationId == id; }, kFilterRestMs);
+            if (!us)
+                return false;
+            m_result.times.recordsUs << *us;
+        }
+        return true;
+    }
+
+    bool openInbox()
+    {
+        constexpr int kRounds = 9;
+        auto* page = qobject_cast<inbox::InboxPage*>(m_window->page(u"inbox"_s));
+        const auto hasRows = [page] { return page->model()->status().kind != RecordStatus::Kind::Loading; };
+        const auto first = time(u"the inbox"_s, [this] { m_window->showPage(u"inbox"_s); }, hasRows);
+        if (!first || !until([page] { return page->summary().isRead; }))
+            return false;
+        m_result.times.firstInboxUs = *first;
+        m_result.times.waitingItems = page->summary().all.items;
+        for (int round = 0; round < kRounds; ++round) {
+            const auto rows = time(u"the inbox"_s, [page] { page->showFiltered({}); }, hasRows);
+            const auto whole = time(
+                u"the inbox's causes"_s, [page] { page->refreshNow(); },
+                [this] { return m_window->session()->isIdle(); });
+            if (!rows || !whole)
+                return false;
+            m_result.times.inboxUs << *rows;
+            m_result.times.wholeInboxUs << *whole;
         }
         return true;
     }
 
     bool narrow()
     {
+        m_window->showPage(u"payments"_s);
         for (const QString& filter : m_run.filters) {
             const auto us = time(
                 u"the filter "_s + filter, [&] { payments()->showFiltered(filter); },
@@ -230,6 +275,7 @@ private:
     DeskRun m_run;
     DeskResult m_result;
     QString m_doing;
+    QStringList m_records; // that the look-ups found
     Heartbeat m_beat;
     std::unique_ptr<MainWindow> m_window;
 };

@@ -24,6 +24,11 @@ struct TimedStep {
 struct DeskTimes {
     // From Enter in the find field until the payment's record is painted, one a key.
     QVector<qint64> lookupsUs;
+    // From a link until its record is painted.
+    QVector<qint64> recordsUs;
+    // Until the inbox's rows are painted, the first time and then in each round; and until its causes are too.
+    qint64 firstInboxUs = 0, waitingItems = 0;
+    QVector<qint64> inboxUs, wholeInboxUs;
     // From the filter until its first rows are painted.
     QVector<TimedStep> filters;
     // From the click in the rail until the page is painted; what it reads comes later.

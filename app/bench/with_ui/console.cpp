@@ -69,14 +69,25 @@ std::string milliseconds(std::int64_t us)
     return fixed(us, 3);
 }
 
+std::string milliseconds(const QVector<qint64>& timesUs, int permille)
+{
+    std::vector<std::uint32_t> times;
+    for (const qint64 us : timesUs)
+        times.push_back(static_cast<std::uint32_t>(us));
+    return milliseconds(percentile(times, permille));
+}
+
 void tell(const ui::bench::DeskTimes& times, Report& report)
 {
-    std::vector<std::uint32_t> lookups;
-    for (const qint64 us : times.lookupsUs)
-        lookups.push_back(static_cast<std::uint32_t>(us));
     report.figure("lookupP50", "a key looked up, from Enter to its record painted, p50",
-                  milliseconds(percentile(lookups, 500)), "ms");
-    report.figure("lookupMax", "the slowest of them", milliseconds(percentile(lookups, 1000)), "ms");
+                  milliseconds(times.lookupsUs, 500), "ms");
+    report.figure("lookupMax", "the slowest of them", milliseconds(times.lookupsUs, 1000), "ms");
+    report.figure("recordP50", "a record opened by its id, p50", milliseconds(times.recordsUs, 500), "ms");
+    report.figure("recordMax", "the slowest of them", milliseconds(times.recordsUs, 1000), "ms");
+    report.circumstance("waitingItems", "items in the inbox", std::to_string(times.waitingItems));
+    report.figure("inboxFirst", "the inbox's rows painted, the first time", milliseconds(times.firstInboxUs), "ms");
+    report.figure("inboxP50", "the inbox's rows painted, p50", milliseconds(times.inboxUs, 500), "ms");
+    report.figure("wholeInboxP50", "its rows, ages and causes, p50", milliseconds(times.wholeInboxUs, 500), "ms");
     int filter = 0, page = 0;
     for (const ui::bench::TimedStep& step : times.filters)
         report.figure("filter" + std::to_string(++filter),
