@@ -252,13 +252,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Note added to %n payments.</source>
-        <translation>
-            <numerusform>Note added.</numerusform>
-            <numerusform>Note added to %n payments.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n queued since %1: no running engine has the recovery role.</source>
         <translation>
             <numerusform>%n queued since %1: no running engine has the recovery role.</numerusform>
@@ -270,6 +263,13 @@
         <translation>
             <numerusform>%n status inquiry queued.</numerusform>
             <numerusform>%n status inquiries queued.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Note added to %n items.</source>
+        <translation>
+            <numerusform>Note added to %n item.</numerusform>
+            <numerusform>Note added to %n items.</numerusform>
         </translation>
     </message>
 </context>
@@ -449,12 +449,50 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::disputes::DisputesPage</name>
+    <name>tekil::ui::inbox::CauseList</name>
     <message numerus="yes">
-        <source>%n disputes in total</source>
+        <source>%n operations</source>
         <translation>
-            <numerusform>%n dispute in total</numerusform>
-            <numerusform>%n disputes in total</numerusform>
+            <numerusform>%n operation</numerusform>
+            <numerusform>%n operations</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n to review individually</source>
+        <translation>
+            <numerusform>%n to review individually</numerusform>
+            <numerusform>%n to review individually</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::inbox::InboxPage</name>
+    <message numerus="yes">
+        <source>%n with the same cause</source>
+        <translation>
+            <numerusform>%n with the same cause</numerusform>
+            <numerusform>%n with the same cause</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n selected</source>
+        <translation>
+            <numerusform>%n selected</numerusform>
+            <numerusform>%n selected</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n items</source>
+        <translation>
+            <numerusform>%n item</numerusform>
+            <numerusform>%n items</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n items in total</source>
+        <translation>
+            <numerusform>%n item in total</numerusform>
+            <numerusform>%n items in total</numerusform>
         </translation>
     </message>
 </context>
@@ -590,70 +628,12 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::recovery::CauseList</name>
+    <name>tekil::ui::transactions::DisputesPage</name>
     <message numerus="yes">
-        <source>%n payments, same cause</source>
+        <source>%n disputes in total</source>
         <translation>
-            <numerusform>%n payment, same cause</numerusform>
-            <numerusform>%n payments, same cause</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments to review individually</source>
-        <translation>
-            <numerusform>%n payment to review individually</numerusform>
-            <numerusform>%n payments to review individually</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::PaymentsPanel</name>
-    <message numerus="yes">
-        <source>%n selected</source>
-        <translation>
-            <numerusform>%n selected</numerusform>
-            <numerusform>%n selected</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments</source>
-        <translation>
-            <numerusform>%n payment</numerusform>
-            <numerusform>%n payments</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n with the same cause</source>
-        <translation>
-            <numerusform>%n with the same cause</numerusform>
-            <numerusform>%n with the same cause</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments in total</source>
-        <translation>
-            <numerusform>%n payment in total</numerusform>
-            <numerusform>%n payments in total</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::RiskLine</name>
-    <message numerus="yes">
-        <source>%1: %n payments, %2</source>
-        <translation>
-            <numerusform>%1: %n payment, %2</numerusform>
-            <numerusform>%1: %n payments, %2</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::UnknownPage</name>
-    <message numerus="yes">
-        <source>%n payments awaiting an outcome</source>
-        <translation>
-            <numerusform>%n payment awaiting an outcome</numerusform>
-            <numerusform>%n payments awaiting an outcome</numerusform>
+            <numerusform>%n dispute in total</numerusform>
+            <numerusform>%n disputes in total</numerusform>
         </translation>
     </message>
 </context>

@@ -4242,18 +4242,6 @@
         <translation>Kapalı</translation>
     </message>
     <message>
-        <source>Merchant won</source>
-        <translation>İşyeri kazandı</translation>
-    </message>
-    <message>
-        <source>Merchant lost</source>
-        <translation>İşyeri kaybetti</translation>
-    </message>
-    <message>
-        <source>Voided</source>
-        <translation>İptal edildi</translation>
-    </message>
-    <message>
         <source>Incurred</source>
         <translation>Oluştu</translation>
     </message>
@@ -4379,6 +4367,18 @@
     <message>
         <source>Your payment of %1 was canceled, and you were not charged. Your bank may take a few days to release a hold.</source>
         <translation>%1 tutarındaki ödemeniz iptal edildi ve tahsilat yapılmadı. Bankanızın provizyonu kaldırması birkaç gün sürebilir.</translation>
+    </message>
+    <message>
+        <source>This attempt to pay %1 did not go through. Another payment of %2 paid the invoice on %3.</source>
+        <translation>%1 tutarındaki bu ödeme denemeniz gerçekleşmedi. Fatura, %3 tarihinde %2 tutarındaki başka bir ödemeyle ödendi.</translation>
+    </message>
+    <message>
+        <source>This attempt to pay %1 did not go through. Another payment for the invoice is under way, so please do not pay again.</source>
+        <translation>%1 tutarındaki bu ödeme denemeniz gerçekleşmedi. Fatura için başka bir ödeme işleniyor; lütfen yeniden ödeme yapmayın.</translation>
+    </message>
+    <message>
+        <source>A dispute about it is open, and has not been decided.</source>
+        <translation>Bu ödemeyle ilgili açık bir itiraz var; henüz karar verilmedi.</translation>
     </message>
 </context>
 <context>
@@ -4656,40 +4656,6 @@
 <context>
     <name>DisputeWords</name>
     <message>
-        <source>Voided</source>
-        <comment>a dispute</comment>
-        <translation>İptal edildi</translation>
-    </message>
-    <message>
-        <source>Lost</source>
-        <comment>a dispute</comment>
-        <translation>Kaybedildi</translation>
-    </message>
-    <message>
-        <source>Closed</source>
-        <comment>an inquiry</comment>
-        <translation>Kapandı</translation>
-    </message>
-    <message>
-        <source>Won</source>
-        <comment>a dispute</comment>
-        <translation>Kazanıldı</translation>
-    </message>
-    <message>
-        <source>Under review</source>
-        <translation>İncelemede</translation>
-    </message>
-    <message>
-        <source>Inquiry</source>
-        <comment>of a card issuer</comment>
-        <translation>Bilgi talebi</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <comment>a dispute</comment>
-        <translation>Açık</translation>
-    </message>
-    <message>
         <source>Fraud</source>
         <translation>Dolandırıcılık</translation>
     </message>
@@ -4749,6 +4715,46 @@
         <source>Submit evidence at the provider within %1, or accept the dispute there.</source>
         <comment>a duration</comment>
         <translation>%1 içinde kanıtı sağlayıcıya gönderin veya itirazı orada kabul edin.</translation>
+    </message>
+    <message>
+        <source>The ledger does not match the provider yet. Post the difference from its case.</source>
+        <translation>Defter henüz sağlayıcıyla uyuşmuyor. Farkı vakasından muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>It concerns an extra charge, so the merchant does not see it.</source>
+        <translation>Fazla bir tahsilata ait olduğu için işyeri bunu görmez.</translation>
+    </message>
+    <message>
+        <source>Evidence due</source>
+        <translation>Kanıt son tarihi</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Gerekçe</translation>
+    </message>
+    <message>
+        <source>Withdrawn</source>
+        <translation>Çekilen tutar</translation>
+    </message>
+    <message>
+        <source>Fee</source>
+        <translation>Komisyon</translation>
+    </message>
+    <message>
+        <source>Reported by</source>
+        <translation>Bildiren</translation>
+    </message>
+    <message>
+        <source>Provider event</source>
+        <translation>Sağlayıcı olayı</translation>
+    </message>
+    <message>
+        <source>Settlement file</source>
+        <translation>Mutabakat dosyası</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Operatör</translation>
     </message>
 </context>
 <context>
@@ -6056,18 +6062,6 @@
         <translation>%1 numaralı faturanın ödemesi</translation>
     </message>
     <message>
-        <source>Refund of invoice %1</source>
-        <translation>%1 numaralı faturanın iadesi</translation>
-    </message>
-    <message>
-        <source>Dispute of invoice %1</source>
-        <translation>%1 numaralı faturaya itiraz</translation>
-    </message>
-    <message>
-        <source>Withdrawal %1</source>
-        <translation>Para çekme %1</translation>
-    </message>
-    <message>
         <source>Case %1</source>
         <translation>Vaka %1</translation>
     </message>
@@ -6106,34 +6100,6 @@
     <message>
         <source>Operator</source>
         <translation>Operatör</translation>
-    </message>
-    <message>
-        <source>Unknown payments</source>
-        <translation>Belirsiz ödemeler</translation>
-    </message>
-    <message>
-        <source>Unknown refunds</source>
-        <translation>Belirsiz iadeler</translation>
-    </message>
-    <message>
-        <source>Unknown withdrawals</source>
-        <translation>Belirsiz para çekmeler</translation>
-    </message>
-    <message>
-        <source>Cases</source>
-        <translation>Vakalar</translation>
-    </message>
-    <message>
-        <source>Disputes</source>
-        <translation>İtirazlar</translation>
-    </message>
-    <message>
-        <source>Requests</source>
-        <translation>Talepler</translation>
-    </message>
-    <message>
-        <source>Alarms</source>
-        <translation>Alarmlar</translation>
     </message>
     <message>
         <source>Hidden for your role.</source>
@@ -6185,6 +6151,116 @@
     <message>
         <source>Starting</source>
         <translation>Başlatılıyor</translation>
+    </message>
+</context>
+<context>
+    <name>InboxFilter</name>
+    <message>
+        <source>Assigned to me</source>
+        <translation>Bana atanan</translation>
+    </message>
+    <message>
+        <source>Unassigned</source>
+        <translation>Atanmadı</translation>
+    </message>
+    <message>
+        <source>Created today</source>
+        <translation>Bugün oluşturulanlar</translation>
+    </message>
+    <message>
+        <source>Created before today</source>
+        <translation>Bugünden önce oluşturulanlar</translation>
+    </message>
+    <message>
+        <source>Older than a week</source>
+        <translation>Bir haftadan eski olanlar</translation>
+    </message>
+</context>
+<context>
+    <name>InboxItems</name>
+    <message>
+        <source>Payment</source>
+        <translation>Ödeme</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>İade</translation>
+    </message>
+    <message>
+        <source>Withdrawal</source>
+        <translation>Para çekme</translation>
+    </message>
+    <message>
+        <source>Dispute</source>
+        <translation>İtiraz</translation>
+    </message>
+    <message>
+        <source>Case</source>
+        <translation>Vaka</translation>
+    </message>
+    <message>
+        <source>Approval</source>
+        <translation>Onay</translation>
+    </message>
+    <message>
+        <source>Payout</source>
+        <translation>Hakediş</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Dosya</translation>
+    </message>
+    <message>
+        <source>Suggestion</source>
+        <translation>Öneri</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Mesaj</translation>
+    </message>
+    <message>
+        <source>Sent back: %1</source>
+        <translation>Geri gönderildi: %1</translation>
+    </message>
+    <message>
+        <source>Late payout</source>
+        <translation>Geciken hakediş</translation>
+    </message>
+    <message>
+        <source>Results not applied</source>
+        <translation>Sonuçlar işlenmedi</translation>
+    </message>
+    <message>
+        <source>Suggested match</source>
+        <translation>Önerilen eşleşme</translation>
+    </message>
+    <message>
+        <source>Parked message</source>
+        <translation>Askıdaki mesaj</translation>
+    </message>
+    <message>
+        <source>The requester can edit it and submit it again.</source>
+        <translation>Talep eden düzenleyip yeniden gönderebilir.</translation>
+    </message>
+    <message>
+        <source>Another operator must approve or reject it.</source>
+        <translation>Başka bir operatör onaylamalı veya reddetmelidir.</translation>
+    </message>
+    <message>
+        <source>Match this payout to a bank deposit. If there is none, contact the provider.</source>
+        <translation>Hakedişi hesaba giren bir tutarla eşleştirin. Uygun giriş yoksa sağlayıcıyla görüşün.</translation>
+    </message>
+    <message>
+        <source>The results of an uploaded file take effect only after approval.</source>
+        <translation>Yüklenen dosyanın sonuçları ancak onaydan sonra işlenir.</translation>
+    </message>
+    <message>
+        <source>Compare the two sides, then accept or reject the match.</source>
+        <translation>İki tarafı karşılaştırın, ardından eşleşmeyi kabul edin veya reddedin.</translation>
+    </message>
+    <message>
+        <source>Its delivery failed too often. Retry or discard it.</source>
+        <translation>İletimi çok kez başarısız oldu. Yeniden deneyin veya silin.</translation>
     </message>
 </context>
 <context>
@@ -7167,23 +7243,6 @@
         <translation>Çift onayla ödenmedi olarak işaretlendi</translation>
     </message>
     <message>
-        <source>Awaiting approval</source>
-        <translation>Onay bekliyor</translation>
-    </message>
-    <message>
-        <source>Returned</source>
-        <comment>a withdrawal, by the bank</comment>
-        <translation>Geri döndü</translation>
-    </message>
-    <message>
-        <source>Withdrawal %1</source>
-        <translation>Para çekme %1</translation>
-    </message>
-    <message>
-        <source>Transfer %1</source>
-        <translation>Virman %1</translation>
-    </message>
-    <message>
         <source>Default bank account</source>
         <translation>Varsayılan banka hesabı</translation>
     </message>
@@ -7206,18 +7265,6 @@
     <message>
         <source>Returned by the bank</source>
         <translation>Bankadan geri döndü</translation>
-    </message>
-    <message>
-        <source>Resolution requested</source>
-        <translation>Onaya gönderildi</translation>
-    </message>
-    <message>
-        <source>Contact the provider</source>
-        <translation>Sağlayıcıyla görüşün</translation>
-    </message>
-    <message>
-        <source>Inquiry at %1</source>
-        <translation>Sorgu: %1</translation>
     </message>
     <message>
         <source>The amount is reserved. Nothing is sent until finance approves.</source>
@@ -7245,50 +7292,6 @@
         <translation>%1. Para hareketi olmadı.</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <translation>Neden</translation>
-    </message>
-    <message>
-        <source>Next step</source>
-        <translation>Sonraki adım</translation>
-    </message>
-    <message>
-        <source>Destination</source>
-        <translation>Alıcı hesap</translation>
-    </message>
-    <message>
-        <source>Description</source>
-        <translation>Açıklama</translation>
-    </message>
-    <message>
-        <source>Provider reference</source>
-        <translation>Sağlayıcı referansı</translation>
-    </message>
-    <message>
-        <source>Idempotency key</source>
-        <translation>Idempotency anahtarı</translation>
-    </message>
-    <message>
-        <source>ID</source>
-        <translation>Kimlik</translation>
-    </message>
-    <message>
-        <source>Created</source>
-        <translation>Oluşturma</translation>
-    </message>
-    <message>
-        <source>Ended</source>
-        <translation>Sonuçlanma</translation>
-    </message>
-    <message>
-        <source>Returned on</source>
-        <translation>Geri dönüş</translation>
-    </message>
-    <message>
-        <source>Return code</source>
-        <translation>Geri dönüş kodu</translation>
-    </message>
-    <message>
         <source>Transfer posted</source>
         <translation>Virman muhasebeleştirildi</translation>
     </message>
@@ -7307,6 +7310,101 @@
     <message>
         <source>The return was undone, because its file was voided</source>
         <translation>Dosyası iptal edildiği için geri dönüş geri alındı</translation>
+    </message>
+</context>
+<context>
+    <name>OperationText</name>
+    <message>
+        <source>Canceled, but charged</source>
+        <translation>İptal, tahsilatlı</translation>
+    </message>
+    <message>
+        <source>Failed, but charged</source>
+        <translation>Başarısız, tahsilatlı</translation>
+    </message>
+    <message>
+        <source>Charged twice</source>
+        <translation>İki kez çekildi</translation>
+    </message>
+    <message>
+        <source>Disputed</source>
+        <translation>İtiraz edilen</translation>
+    </message>
+    <message>
+        <source>Charged back</source>
+        <translation>Ters ibraz edildi</translation>
+    </message>
+    <message>
+        <source>Partly refunded</source>
+        <translation>Kısmi iade</translation>
+    </message>
+    <message>
+        <source>Refunded</source>
+        <translation>İade tutarı</translation>
+    </message>
+    <message>
+        <source>Amount adjusted</source>
+        <translation>Tutar düzeltildi</translation>
+    </message>
+    <message>
+        <source>Duplicate refunded</source>
+        <translation>Mükerrer iade edildi</translation>
+    </message>
+    <message>
+        <source>Awaiting approval</source>
+        <translation>Onay bekliyor</translation>
+    </message>
+    <message>
+        <source>Returned</source>
+        <translation>Geri döndü</translation>
+    </message>
+    <message>
+        <source>Issuer inquiry</source>
+        <translation>Bilgi talebi</translation>
+    </message>
+    <message>
+        <source>Under review</source>
+        <translation>İncelemede</translation>
+    </message>
+    <message>
+        <source>Merchant won</source>
+        <translation>İşyeri kazandı</translation>
+    </message>
+    <message>
+        <source>Merchant lost</source>
+        <translation>İşyeri kaybetti</translation>
+    </message>
+    <message>
+        <source>Inquiry closed</source>
+        <translation>Bilgi talebi kapandı</translation>
+    </message>
+    <message>
+        <source>Voided</source>
+        <translation>İptal edildi</translation>
+    </message>
+    <message>
+        <source>Charged %1 times</source>
+        <translation>%1 kez çekildi</translation>
+    </message>
+    <message>
+        <source>Refund of invoice %1</source>
+        <translation>%1 numaralı faturanın iadesi</translation>
+    </message>
+    <message>
+        <source>Dispute of invoice %1</source>
+        <translation>%1 numaralı faturaya itiraz</translation>
+    </message>
+    <message>
+        <source>Withdrawal %1</source>
+        <translation>Para çekme %1</translation>
+    </message>
+    <message>
+        <source>Transfer %1</source>
+        <translation>Virman %1</translation>
+    </message>
+    <message>
+        <source>Invoice %1</source>
+        <translation>Fatura %1</translation>
     </message>
 </context>
 <context>
@@ -7591,14 +7689,6 @@
 <context>
     <name>PaymentStatus</name>
     <message>
-        <source>Partly refunded</source>
-        <translation>Kısmi iade</translation>
-    </message>
-    <message>
-        <source>Refunded</source>
-        <translation>İade edildi</translation>
-    </message>
-    <message>
         <source>refund due</source>
         <translation>iade bekliyor</translation>
     </message>
@@ -7624,36 +7714,8 @@
         <translation>%1, referans %2: %3</translation>
     </message>
     <message>
-        <source>Failed, but charged</source>
-        <translation>Başarısız, tahsilatlı</translation>
-    </message>
-    <message>
-        <source>Charged twice</source>
-        <translation>İki kez çekildi</translation>
-    </message>
-    <message>
-        <source>Charged %1 times</source>
-        <translation>%1 kez çekildi</translation>
-    </message>
-    <message>
-        <source>Charged back</source>
-        <translation>Ters ibraz edildi</translation>
-    </message>
-    <message>
-        <source>Amount adjusted</source>
-        <translation>Tutar düzeltildi</translation>
-    </message>
-    <message>
-        <source>Duplicate refunded</source>
-        <translation>Mükerrer iade edildi</translation>
-    </message>
-    <message>
         <source>returned by a chargeback</source>
         <translation>ters ibrazla geri döndü</translation>
-    </message>
-    <message>
-        <source>Canceled, but charged</source>
-        <translation>İptal, tahsilatlı</translation>
     </message>
 </context>
 <context>
@@ -7725,10 +7787,6 @@
         <translation>gönderilmedi</translation>
     </message>
     <message>
-        <source>Case</source>
-        <translation>Vaka</translation>
-    </message>
-    <message>
         <source>Decline code</source>
         <translation>Ret kodu</translation>
     </message>
@@ -7739,14 +7797,6 @@
     <message>
         <source>Reference</source>
         <translation>Referans</translation>
-    </message>
-    <message>
-        <source>Accounts</source>
-        <translation>Hesaplar</translation>
-    </message>
-    <message>
-        <source>from %1 to %2</source>
-        <translation>%1 → %2</translation>
     </message>
     <message>
         <source>Merchant</source>
@@ -8202,14 +8252,6 @@
         <translation>sonuç belli olana kadar sürer</translation>
     </message>
     <message>
-        <source>Resolved by</source>
-        <translation>Sonuçlanma</translation>
-    </message>
-    <message>
-        <source>provider response, settlement file or maker-checker approval</source>
-        <translation>sağlayıcı yanıtı, mutabakat dosyası veya çift onay</translation>
-    </message>
-    <message>
         <source>Failure reason</source>
         <translation>Hata nedeni</translation>
     </message>
@@ -8540,6 +8582,106 @@
         <source>Marked as authorized, with maker-checker approval</source>
         <translation>Çift onayla provizyonda olarak işaretlendi</translation>
     </message>
+    <message>
+        <source>Other payment of this invoice: %1</source>
+        <translation>Bu faturanın diğer ödemesi: %1</translation>
+    </message>
+    <message>
+        <source>Request received</source>
+        <translation>İstek alındı</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>İade</translation>
+    </message>
+    <message>
+        <source>Confirmed as not charged</source>
+        <translation>Tahsil edilmediği doğrulandı</translation>
+    </message>
+    <message>
+        <source>The provider failed the refund after confirming it</source>
+        <translation>Sağlayıcı, onayladığı iadeyi sonradan başarısız bildirdi</translation>
+    </message>
+    <message>
+        <source>Settlement file</source>
+        <translation>Mutabakat dosyası</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Operatör</translation>
+    </message>
+    <message>
+        <source>Wait for the approval</source>
+        <translation>Onayı bekleyin</translation>
+    </message>
+    <message>
+        <source>Wait for the status inquiry</source>
+        <translation>Durum sorgusunu bekleyin</translation>
+    </message>
+    <message>
+        <source>Contact the provider</source>
+        <translation>Sağlayıcıyla görüşün</translation>
+    </message>
+    <message>
+        <source>Wait for the provider</source>
+        <translation>Sağlayıcıyı bekleyin</translation>
+    </message>
+    <message>
+        <source>Wait for the customer</source>
+        <translation>Müşteriyi bekleyin</translation>
+    </message>
+    <message>
+        <source>Capture or cancel the hold</source>
+        <translation>Provizyonu kapatın veya iptal edin</translation>
+    </message>
+    <message>
+        <source>Refund the extra charge</source>
+        <translation>Fazla tahsilatı iade et</translation>
+    </message>
+    <message>
+        <source>Respond at the provider</source>
+        <translation>Sağlayıcıda yanıtlayın</translation>
+    </message>
+    <message>
+        <source>Withheld for a dispute</source>
+        <translation>İtiraz için kesilen</translation>
+    </message>
+    <message>
+        <source>Evidence due</source>
+        <translation>Kanıt son tarihi</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Sonraki adım</translation>
+    </message>
+    <message>
+        <source>Outcome from</source>
+        <translation>Sonucun kaynağı</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Alıcı hesap</translation>
+    </message>
+    <message>
+        <source>Return code</source>
+        <translation>Geri dönüş kodu</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Oluşturma</translation>
+    </message>
+    <message>
+        <source>Returned on</source>
+        <translation>Geri dönüş</translation>
+    </message>
+    <message>
+        <source>Reference: %1</source>
+        <translation>Referans: %1</translation>
+    </message>
+    <message>
+        <source>Other payment of this invoice: %1, %2</source>
+        <translation>Bu faturanın diğer ödemesi: %1, %2</translation>
+    </message>
 </context>
 <context>
     <name>PayoutColumns</name>
@@ -8712,6 +8854,17 @@
     <message>
         <source>Page %1 of %2</source>
         <translation>Sayfa %1 / %2</translation>
+    </message>
+</context>
+<context>
+    <name>PresetText</name>
+    <message>
+        <source>Kind</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rol</translation>
     </message>
 </context>
 <context>
@@ -9005,6 +9158,10 @@
     <message>
         <source>Metrics</source>
         <translation>Metrikler</translation>
+    </message>
+    <message>
+        <source>Inbox</source>
+        <translation>İş kutusu</translation>
     </message>
 </context>
 <context>
@@ -10274,6 +10431,61 @@
     <message>
         <source>could not be loaded</source>
         <translation>yüklenemedi</translation>
+    </message>
+</context>
+<context>
+    <name>RecordSearch</name>
+    <message>
+        <source>ID</source>
+        <translation>Kimlik</translation>
+    </message>
+    <message>
+        <source>idempotency key</source>
+        <translation>idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>invoice</source>
+        <translation>fatura</translation>
+    </message>
+    <message>
+        <source>capture or cancellation</source>
+        <translation>provizyon kapama veya iptal</translation>
+    </message>
+    <message>
+        <source>ledger transaction</source>
+        <translation>muhasebe işlemi</translation>
+    </message>
+    <message>
+        <source>provider reference</source>
+        <translation>sağlayıcı referansı</translation>
+    </message>
+    <message>
+        <source>metadata</source>
+        <translation>üst veri</translation>
+    </message>
+    <message>
+        <source>destination</source>
+        <translation>alıcı hesap</translation>
+    </message>
+    <message>
+        <source>duplicated by this key</source>
+        <translation>bu anahtarla yinelendi</translation>
+    </message>
+    <message>
+        <source>reference in a case</source>
+        <translation>vakadaki referans</translation>
+    </message>
+    <message>
+        <source>settlement line</source>
+        <translation>mutabakat satırı</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>referans</translation>
+    </message>
+    <message>
+        <source>Payout %1</source>
+        <translation>Hakediş %1</translation>
     </message>
 </context>
 <context>
@@ -12384,10 +12596,6 @@
         <translation>provizyonun süresi doldu</translation>
     </message>
     <message>
-        <source>marked as not charged</source>
-        <translation>tahsil edilmedi olarak işaretlendi</translation>
-    </message>
-    <message>
         <source>on request</source>
         <translation>istek üzerine</translation>
     </message>
@@ -12599,68 +12807,6 @@
     </message>
 </context>
 <context>
-    <name>UnknownColumns</name>
-    <message>
-        <source>Age</source>
-        <translation>Süre</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Invoice</source>
-        <translation>Fatura</translation>
-    </message>
-    <message>
-        <source>Merchant</source>
-        <translation>İşyeri</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Idempotency key</source>
-        <translation>Anahtar</translation>
-    </message>
-    <message>
-        <source>Cause</source>
-        <translation>Neden</translation>
-    </message>
-    <message>
-        <source>Inquiries</source>
-        <translation>Sorgu</translation>
-    </message>
-    <message>
-        <source>Last inquiry</source>
-        <translation>Son sorgu</translation>
-    </message>
-    <message>
-        <source>Next inquiry</source>
-        <translation>Sonraki sorgu</translation>
-    </message>
-    <message>
-        <source>Assignee</source>
-        <translation>Sorumlu</translation>
-    </message>
-</context>
-<context>
-    <name>UnknownPresets</name>
-    <message>
-        <source>Created today</source>
-        <translation>Bugün oluşturulanlar</translation>
-    </message>
-    <message>
-        <source>Created before today</source>
-        <translation>Bugünden önce oluşturulanlar</translation>
-    </message>
-    <message>
-        <source>Older than a week</source>
-        <translation>Bir haftadan eski olanlar</translation>
-    </message>
-</context>
-<context>
     <name>UnknownWork</name>
     <message>
         <source>assign %1 to me</source>
@@ -12710,12 +12856,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Note added to %n payments.</source>
-        <translation>
-            <numerusform>%n ödemeye not eklendi.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n queued since %1: no running engine has the recovery role.</source>
         <translation>
             <numerusform>%n sorgu sıraya alındı (%1), ancak recovery rolünde çalışan motor yok.</numerusform>
@@ -12731,6 +12871,12 @@
         <source>%1 skipped: %2</source>
         <comment>how many, why</comment>
         <translation>%1 ödeme atlandı: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Note added to %n items.</source>
+        <translation>
+            <numerusform>%n işe not eklendi.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13364,6 +13510,70 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::LinkList</name>
+    <message>
+        <source>From account %1</source>
+        <translation>Gönderen hesap %1</translation>
+    </message>
+    <message>
+        <source>To account %1</source>
+        <translation>Alıcı hesap %1</translation>
+    </message>
+    <message>
+        <source>Approval request: %1 · %2</source>
+        <translation>Onay talebi: %1 · %2</translation>
+    </message>
+    <message>
+        <source>Case %1, open: %2</source>
+        <translation>Vaka %1, açık: %2</translation>
+    </message>
+    <message>
+        <source>Case %1, resolved: %2</source>
+        <translation>Vaka %1, çözüldü: %2</translation>
+    </message>
+    <message>
+        <source>Message %1 is parked</source>
+        <translation>%1 mesajı askıda</translation>
+    </message>
+    <message>
+        <source>Message %1 is not delivered yet</source>
+        <translation>%1 mesajı henüz iletilmedi</translation>
+    </message>
+    <message>
+        <source>Payout of %1</source>
+        <translation>%1 tutarında hakediş</translation>
+    </message>
+    <message>
+        <source>Settlement line of %1: %2, line %3</source>
+        <translation>%1 mutabakat satırı: %2, satır %3</translation>
+    </message>
+    <message>
+        <source>Bank entry of %1: %2, line %3</source>
+        <translation>%1 banka hareketi: %2, satır %3</translation>
+    </message>
+    <message>
+        <source>Refund of %1: %2</source>
+        <comment>money, a state</comment>
+        <translation>%1 iade: %2</translation>
+    </message>
+    <message>
+        <source>Dispute of %1: %2</source>
+        <translation>%1 tutarında itiraz: %2</translation>
+    </message>
+    <message>
+        <source>Other payment of this invoice, %1: %2</source>
+        <translation>Bu faturanın diğer ödemesi, %1: %2</translation>
+    </message>
+    <message>
+        <source>Payment of %1: %2</source>
+        <translation>%1 tutarında ödeme: %2</translation>
+    </message>
+    <message>
+        <source>Open: %1</source>
+        <translation>Aç: %1</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::ListPage</name>
     <message>
         <source>as of %1</source>
@@ -13719,6 +13929,93 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::RecordActions</name>
+    <message>
+        <source>Not connected. Requests are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda talep oluşturulamaz.</translation>
+    </message>
+    <message>
+        <source>A request for this payment is already open.</source>
+        <translation>Bu ödeme için zaten açık bir talep var.</translation>
+    </message>
+    <message>
+        <source>A request is already pending approval.</source>
+        <translation>Zaten onay bekleyen bir talep var.</translation>
+    </message>
+    <message>
+        <source>The payment is fully refunded.</source>
+        <translation>Ödemenin tamamı iade edildi.</translation>
+    </message>
+    <message>
+        <source>Nothing is left to refund.</source>
+        <translation>İade edilecek tutar kalmadı.</translation>
+    </message>
+    <message>
+        <source>This provider cannot cancel an open checkout page. It expires by itself.</source>
+        <translation>Bu sağlayıcı açık bir ödeme sayfasını iptal edemez. Sayfanın süresi kendiliğinden dolar.</translation>
+    </message>
+    <message>
+        <source>Inquire now</source>
+        <translation>Sorgula</translation>
+    </message>
+    <message>
+        <source>Resolve</source>
+        <translation>Sonuçlandır</translation>
+    </message>
+    <message>
+        <source>Capture…</source>
+        <translation>Provizyonu kapat…</translation>
+    </message>
+    <message>
+        <source>Cancel payment…</source>
+        <translation>Ödemeyi iptal et…</translation>
+    </message>
+    <message>
+        <source>Request refund…</source>
+        <translation>İade talep et…</translation>
+    </message>
+    <message>
+        <source>Open at provider</source>
+        <translation>Sağlayıcıda aç</translation>
+    </message>
+    <message>
+        <source>Update…</source>
+        <translation>Güncelle…</translation>
+    </message>
+    <message>
+        <source>Open customer</source>
+        <translation>Müşteriyi aç</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Diğer</translation>
+    </message>
+    <message>
+        <source>Add note…</source>
+        <translation>Not ekle…</translation>
+    </message>
+    <message>
+        <source>Record dispute…</source>
+        <translation>İtiraz kaydet…</translation>
+    </message>
+    <message>
+        <source>Copy summary</source>
+        <translation>Özeti kopyala</translation>
+    </message>
+    <message>
+        <source>Note added.</source>
+        <translation>Not eklendi.</translation>
+    </message>
+    <message>
+        <source>Status inquiry queued.</source>
+        <translation>Durum sorgusu kuyruğa alındı.</translation>
+    </message>
+    <message>
+        <source>No browser is available, so the link was copied.</source>
+        <translation>Tarayıcı olmadığı için bağlantı kopyalandı.</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::RecordHead</name>
     <message>
         <source>Close</source>
@@ -13735,6 +14032,41 @@
     <message>
         <source>request pending approval</source>
         <translation>onay bekleyen talep var</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::RecordSummary</name>
+    <message>
+        <source>if charged</source>
+        <translation>tahsil edildiyse</translation>
+    </message>
+    <message>
+        <source>if paid</source>
+        <translation>ödendiyse</translation>
+    </message>
+    <message>
+        <source>if not charged</source>
+        <translation>edilmediyse</translation>
+    </message>
+    <message>
+        <source>if not paid</source>
+        <translation>ödenmediyse</translation>
+    </message>
+    <message>
+        <source>Related</source>
+        <translation>İlgili kayıtlar</translation>
+    </message>
+    <message>
+        <source>none posted</source>
+        <translation>kayıt yok</translation>
+    </message>
+    <message>
+        <source>none posted; if charged:</source>
+        <translation>kayıt yok; tahsil edilirse:</translation>
+    </message>
+    <message>
+        <source>refunds and adjustments</source>
+        <translation>iadeler ve düzeltmeler</translation>
     </message>
 </context>
 <context>
@@ -15476,13 +15808,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::customers</name>
-    <message>
-        <source>Open: %1</source>
-        <translation>Aç: %1</translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::customers::CustomerSummary</name>
     <message>
         <source>Wallet %1: closed</source>
@@ -15545,8 +15870,12 @@
         <translation>Bu müşterinin cüzdanı yok.</translation>
     </message>
     <message>
-        <source>Balances and debts</source>
-        <translation>Bakiyeler ve borçlar</translation>
+        <source>Pays from account %1: %2 available</source>
+        <translation>Ödeme yaptığı hesap %1: %2 kullanılabilir</translation>
+    </message>
+    <message>
+        <source>Accounts</source>
+        <translation>Hesaplar</translation>
     </message>
 </context>
 <context>
@@ -15556,20 +15885,12 @@
         <translation>Müşteri %1</translation>
     </message>
     <message>
-        <source>%1 · timeline, balances and double charges</source>
-        <translation>%1 · zaman çizelgesi, bakiyeler ve çift tahsilat</translation>
-    </message>
-    <message>
         <source>customer</source>
         <translation>müşteri</translation>
     </message>
     <message>
         <source>No customer is open.</source>
         <translation>Açık bir müşteri yok.</translation>
-    </message>
-    <message>
-        <source>Press Ctrl+K and paste any ID, such as a customer, payment, invoice, key or refund.</source>
-        <translation>Ctrl+K tuşlarına basın; müşteri, ödeme, fatura, anahtar veya iade gibi bir kimliği yapıştırın.</translation>
     </message>
     <message>
         <source>Events: %1</source>
@@ -15586,6 +15907,14 @@
     <message>
         <source>Customers</source>
         <translation>Müşteriler</translation>
+    </message>
+    <message>
+        <source>%1 · key history, balances and double charges</source>
+        <translation>%1 · anahtar geçmişi, bakiyeler ve çift tahsilatlar</translation>
+    </message>
+    <message>
+        <source>Paste any identifier above: a key, invoice, customer ID, provider reference or refund.</source>
+        <translation>Yukarıya bir kimlik yapıştırın: anahtar, fatura, müşteri kimliği, sağlayıcı referansı veya iade.</translation>
     </message>
 </context>
 <context>
@@ -15778,190 +16107,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::disputes::DisputeDetail</name>
-    <message>
-        <source>Dispute not found.</source>
-        <translation>İtiraz bulunamadı.</translation>
-    </message>
-    <message>
-        <source>Dispute of invoice %1</source>
-        <translation>%1 numaralı faturaya itiraz</translation>
-    </message>
-    <message>
-        <source>It concerns an extra charge, so the merchant does not see it.</source>
-        <translation>Fazla bir tahsilata ait olduğu için işyeri bunu görmez.</translation>
-    </message>
-    <message>
-        <source>Evidence due</source>
-        <translation>Kanıt son tarihi</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>Gerekçe</translation>
-    </message>
-    <message>
-        <source>Withdrawn</source>
-        <translation>Çekilen tutar</translation>
-    </message>
-    <message>
-        <source>Fee</source>
-        <translation>Komisyon</translation>
-    </message>
-    <message>
-        <source>Account</source>
-        <translation>Hesap</translation>
-    </message>
-    <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
-    </message>
-    <message>
-        <source>Reported by</source>
-        <translation>Bildiren</translation>
-    </message>
-    <message>
-        <source>Provider event</source>
-        <translation>Sağlayıcı olayı</translation>
-    </message>
-    <message>
-        <source>Settlement file</source>
-        <translation>Mutabakat dosyası</translation>
-    </message>
-    <message>
-        <source>Operator</source>
-        <translation>Operatör</translation>
-    </message>
-    <message>
-        <source>Opened</source>
-        <translation>Açılış</translation>
-    </message>
-    <message>
-        <source>Closed</source>
-        <translation>Kapandı</translation>
-    </message>
-    <message>
-        <source>Not connected. Actions are unavailable.</source>
-        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
-    </message>
-    <message>
-        <source>A request is already pending approval.</source>
-        <translation>Zaten onay bekleyen bir talep var.</translation>
-    </message>
-    <message>
-        <source>Open at provider</source>
-        <translation>Sağlayıcıda aç</translation>
-    </message>
-    <message>
-        <source>Update…</source>
-        <translation>Güncelle…</translation>
-    </message>
-    <message>
-        <source>Open payment</source>
-        <translation>Ödemeyi aç</translation>
-    </message>
-    <message>
-        <source>Open case</source>
-        <translation>Vakayı aç</translation>
-    </message>
-    <message>
-        <source>No dispute selected.</source>
-        <translation>İtiraz seçilmedi.</translation>
-    </message>
-    <message>
-        <source>Select one in the list.</source>
-        <translation>Listeden birini seçin.</translation>
-    </message>
-    <message>
-        <source>The ledger does not match the provider yet. Post the difference from its case.</source>
-        <translation>Defter henüz sağlayıcıyla uyuşmuyor. Farkı vakasından muhasebeleştirin.</translation>
-    </message>
-    <message>
-        <source>No browser is available, so the link was copied.</source>
-        <translation>Tarayıcı olmadığı için bağlantı kopyalandı.</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::disputes::DisputesPage</name>
-    <message>
-        <source>Status</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>Evidence due</source>
-        <translation>Kanıt son tarihi</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Invoice</source>
-        <translation>Fatura</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>Gerekçe</translation>
-    </message>
-    <message>
-        <source>Merchant</source>
-        <translation>İşyeri</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
-    </message>
-    <message>
-        <source>Disputes come from provider events and settlement files. To enter one from an e-mail, open its payment and choose Record dispute.</source>
-        <translation>İtirazlar sağlayıcı olaylarından ve mutabakat dosyalarından gelir. E-postayla gelen bir itiraz için ödemeyi açıp İtiraz kaydet&apos;i seçin.</translation>
-    </message>
-    <message>
-        <source>No open disputes.</source>
-        <translation>Açık itiraz yok.</translation>
-    </message>
-    <message>
-        <source>No closed disputes.</source>
-        <translation>Kapanmış itiraz yok.</translation>
-    </message>
-    <message>
-        <source>No disputes yet.</source>
-        <translation>Henüz itiraz yok.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n disputes in total</source>
-        <translation>
-            <numerusform>Toplam %n itiraz</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 or more disputes</source>
-        <translation>%1 veya daha fazla itiraz</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>Açık</translation>
-    </message>
-    <message>
-        <source>Closed</source>
-        <translation>Kapandı</translation>
-    </message>
-    <message>
-        <source>All</source>
-        <translation>Tümü</translation>
-    </message>
-    <message>
-        <source>Dispute filter</source>
-        <translation>İtiraz filtresi</translation>
-    </message>
-    <message>
-        <source>Disputes</source>
-        <translation>İtirazlar</translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::engine::EnginesPage</name>
     <message>
         <source>Instances in the last 24 hours</source>
@@ -16093,22 +16238,6 @@
 <context>
     <name>tekil::ui::handover::HandoverSummary</name>
     <message>
-        <source>Opened</source>
-        <translation>Açılan</translation>
-    </message>
-    <message>
-        <source>Closed</source>
-        <translation>Kapanan</translation>
-    </message>
-    <message>
-        <source>Still waiting</source>
-        <translation>Bekleyen</translation>
-    </message>
-    <message>
-        <source>Work</source>
-        <translation>İş</translation>
-    </message>
-    <message>
         <source>Handover note by %1, %2: %3</source>
         <comment>a person, a time, the note</comment>
         <translation>Devir notu (%1, %2): %3</translation>
@@ -16146,10 +16275,6 @@
         <translation>Başlangıç</translation>
     </message>
     <message>
-        <source>Counts</source>
-        <translation>Sayılar</translation>
-    </message>
-    <message>
         <source>No handover note yet.</source>
         <translation>Henüz devir notu yok.</translation>
     </message>
@@ -16168,6 +16293,354 @@
     <message>
         <source>Start time</source>
         <translation>Başlangıç saati</translation>
+    </message>
+    <message>
+        <source>Alarm</source>
+        <translation>Alarm</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::inbox::CauseList</name>
+    <message numerus="yes">
+        <source>%n operations</source>
+        <translation>
+            <numerusform>%n işlem</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No common cause</source>
+        <translation>Ortak neden yok</translation>
+    </message>
+    <message>
+        <source>Other causes</source>
+        <translation>Diğer nedenler</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n to review individually</source>
+        <translation>
+            <numerusform>%n işlem tek tek incelenecek</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Causes</source>
+        <translation>Nedenler</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::inbox::InboxPage</name>
+    <message>
+        <source>Oldest first</source>
+        <translation>Eskiden yeniye</translation>
+    </message>
+    <message>
+        <source>Newest first</source>
+        <translation>Yeniden eskiye</translation>
+    </message>
+    <message>
+        <source>Largest first</source>
+        <translation>Büyükten küçüğe</translation>
+    </message>
+    <message>
+        <source>Smallest first</source>
+        <translation>Küçükten büyüğe</translation>
+    </message>
+    <message>
+        <source>Highest amount × age first</source>
+        <translation>Tutar × süreye göre</translation>
+    </message>
+    <message>
+        <source>Earliest deadline first</source>
+        <translation>Son tarihi en yakın</translation>
+    </message>
+    <message>
+        <source>The provider executed them…</source>
+        <translation>Sağlayıcı bunları gerçekleştirdi…</translation>
+    </message>
+    <message>
+        <source>The provider did not execute them…</source>
+        <translation>Sağlayıcı bunları gerçekleştirmedi…</translation>
+    </message>
+    <message>
+        <source>Reassign…</source>
+        <translation>Başkasına ata…</translation>
+    </message>
+    <message>
+        <source>Paste a list of executed operations…</source>
+        <translation>Gerçekleşen işlemlerin listesini yapıştır…</translation>
+    </message>
+    <message>
+        <source>Paste a list of operations that were not executed…</source>
+        <translation>Gerçekleşmeyen işlemlerin listesini yapıştır…</translation>
+    </message>
+    <message>
+        <source>Sort: %1</source>
+        <translation>Sıralama: %1</translation>
+    </message>
+    <message>
+        <source>Under 5 min</source>
+        <translation>5 dk altı</translation>
+    </message>
+    <message>
+        <source>5 to 30 min</source>
+        <translation>5–30 dk</translation>
+    </message>
+    <message>
+        <source>30 min to 2 h</source>
+        <translation>30 dk – 2 sa</translation>
+    </message>
+    <message>
+        <source>2 to 24 h</source>
+        <translation>2–24 sa</translation>
+    </message>
+    <message>
+        <source>Over 24 h</source>
+        <translation>24 sa üzeri</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Tümü</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>At risk: %1</source>
+        <translation>Riskte: %1</translation>
+    </message>
+    <message>
+        <source>No items match.</source>
+        <translation>Eşleşen iş yok.</translation>
+    </message>
+    <message>
+        <source>Clear the filter to see all items.</source>
+        <translation>Tüm işleri görmek için filtreyi temizleyin.</translation>
+    </message>
+    <message>
+        <source>The list is limited to the cause chosen above.</source>
+        <translation>Liste, yukarıda seçilen nedenle sınırlı.</translation>
+    </message>
+    <message>
+        <source>The list is limited to the age chosen above.</source>
+        <translation>Liste, yukarıda seçilen süreyle sınırlı.</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Tümünü göster</translation>
+    </message>
+    <message>
+        <source>Nothing is Unknown.</source>
+        <translation>Belirsiz işlem yok.</translation>
+    </message>
+    <message>
+        <source>Every payment, refund and withdrawal has a known outcome.</source>
+        <translation>Tüm ödemelerin, iadelerin ve para çekmelerin sonucu belli.</translation>
+    </message>
+    <message>
+        <source>Nothing is waiting.</source>
+        <translation>Bekleyen iş yok.</translation>
+    </message>
+    <message>
+        <source>Work that needs an operator appears here.</source>
+        <translation>Operatör gerektiren işler burada görünür.</translation>
+    </message>
+    <message>
+        <source>Oldest %1 of %2</source>
+        <translation>%2 işlemin en eski %1 tanesi</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n with the same cause</source>
+        <translation>
+            <numerusform>aynı nedenli %n ödeme</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n selected</source>
+        <translation>
+            <numerusform>%n seçili</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unassign</source>
+        <translation>Atamayı kaldır</translation>
+    </message>
+    <message>
+        <source>Assign to me</source>
+        <translation>Üzerime al</translation>
+    </message>
+    <message>
+        <source>Select at most %1 items.</source>
+        <translation>En fazla %1 iş seçin.</translation>
+    </message>
+    <message>
+        <source>The list is loading.</source>
+        <translation>Liste yükleniyor.</translation>
+    </message>
+    <message>
+        <source>The selected items are no longer listed.</source>
+        <translation>Seçili işler artık listede yok.</translation>
+    </message>
+    <message>
+        <source>Select items or a cause.</source>
+        <translation>İş veya bir neden seçin.</translation>
+    </message>
+    <message>
+        <source>The request awaits approval.</source>
+        <translation>Talep onay bekliyor.</translation>
+    </message>
+    <message>
+        <source>Follow it on the Approvals page.</source>
+        <translation>Onaylar sayfasından izleyebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation>Değişiklik yapılmadı.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n items</source>
+        <translation>
+            <numerusform>%n iş</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n items in total</source>
+        <translation>
+            <numerusform>Toplam %n iş</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 or more items</source>
+        <translation>%1 veya daha fazla iş</translation>
+    </message>
+    <message>
+        <source>field:value, for example kind:refund or amount&gt;%1</source>
+        <translation>alan:değer, örneğin kind:refund veya amount&gt;%1</translation>
+    </message>
+    <message>
+        <source>Resolve</source>
+        <translation>Sonuçlandır</translation>
+    </message>
+    <message>
+        <source>Inquire now</source>
+        <translation>Sorgula</translation>
+    </message>
+    <message>
+        <source>Add note…</source>
+        <translation>Not ekle…</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Diğer</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Belirsiz</translation>
+    </message>
+    <message>
+        <source>Inbox</source>
+        <translation>İş kutusu</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::inbox::InboxSource</name>
+    <message>
+        <source>Age</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Neden</translation>
+    </message>
+    <message>
+        <source>Deadline</source>
+        <translation>Son tarih</translation>
+    </message>
+    <message>
+        <source>Assignee</source>
+        <translation>Sorumlu</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rol</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Next inquiry</source>
+        <translation>Sonraki sorgu</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Inquiries</source>
+        <translation>Sorgu</translation>
+    </message>
+    <message>
+        <source>Idempotency key</source>
+        <translation>Idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>Last inquiry</source>
+        <translation>Son sorgu</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::inbox::ItemPanel</name>
+    <message>
+        <source>This item no longer waits.</source>
+        <translation>Bu iş artık beklemiyor.</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Waiting since</source>
+        <translation>Bekleme başlangıcı</translation>
+    </message>
+    <message>
+        <source>Deadline</source>
+        <translation>Son tarih</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rol</translation>
+    </message>
+    <message>
+        <source>Assignee</source>
+        <translation>Sorumlu</translation>
+    </message>
+    <message>
+        <source>Unassigned</source>
+        <translation>Atanmadı</translation>
+    </message>
+    <message>
+        <source>Open item</source>
+        <translation>Kalemi aç</translation>
     </message>
 </context>
 <context>
@@ -17327,10 +17800,6 @@
 <context>
     <name>tekil::ui::payments::PaymentInspector</name>
     <message>
-        <source>Copy summary</source>
-        <translation>Özeti kopyala</translation>
-    </message>
-    <message>
         <source>for %1</source>
         <comment>how long it has been in this state</comment>
         <translation>%1 süredir</translation>
@@ -17338,10 +17807,6 @@
     <message>
         <source>%1, as of %2</source>
         <translation>%1, %2 itibarıyla</translation>
-    </message>
-    <message>
-        <source>Invoice %1</source>
-        <translation>Fatura %1</translation>
     </message>
     <message>
         <source>Attempt %1 · %2</source>
@@ -17376,48 +17841,12 @@
         <translation>Göster</translation>
     </message>
     <message>
-        <source>Payment %1</source>
-        <translation>Ödeme %1</translation>
-    </message>
-    <message>
-        <source>No payment selected.</source>
-        <translation>Ödeme seçilmedi.</translation>
-    </message>
-    <message>
         <source>Select one in the list, or search with Ctrl+K.</source>
         <translation>Listeden seçin veya Ctrl+K ile arayın.</translation>
     </message>
     <message>
-        <source>Loading the payment…</source>
-        <translation>Ödeme yükleniyor…</translation>
-    </message>
-    <message>
-        <source>Could not load the payment.</source>
-        <translation>Ödeme yüklenemedi.</translation>
-    </message>
-    <message>
         <source>It will load when the database responds.</source>
         <translation>Veritabanı yanıt verince yüklenecek.</translation>
-    </message>
-    <message>
-        <source>No payment has this ID.</source>
-        <translation>Bu kimlikle ödeme bulunamadı.</translation>
-    </message>
-    <message>
-        <source>if charged</source>
-        <translation>tahsil edildiyse</translation>
-    </message>
-    <message>
-        <source>if not charged</source>
-        <translation>edilmediyse</translation>
-    </message>
-    <message>
-        <source>none posted</source>
-        <translation>kayıt yok</translation>
-    </message>
-    <message>
-        <source>none posted; if charged:</source>
-        <translation>kayıt yok; tahsil edilirse:</translation>
     </message>
     <message>
         <source>Merchant&apos;s request</source>
@@ -17456,34 +17885,6 @@
         <translation>İstek ve yanıt içeriğini görüntüleme yetkiniz yok.</translation>
     </message>
     <message>
-        <source>Not connected. Requests are unavailable.</source>
-        <translation>Bağlantı yok. Şu anda talep oluşturulamaz.</translation>
-    </message>
-    <message>
-        <source>A request for this payment is already open.</source>
-        <translation>Bu ödeme için zaten açık bir talep var.</translation>
-    </message>
-    <message>
-        <source>The payment is fully refunded.</source>
-        <translation>Ödemenin tamamı iade edildi.</translation>
-    </message>
-    <message>
-        <source>Payment tabs</source>
-        <translation>Ödeme sekmeleri</translation>
-    </message>
-    <message>
-        <source>Request refund…</source>
-        <translation>İade talep et…</translation>
-    </message>
-    <message>
-        <source>Mark as charged…</source>
-        <translation>Tahsil edildi…</translation>
-    </message>
-    <message>
-        <source>Mark as not charged…</source>
-        <translation>Tahsil edilmedi…</translation>
-    </message>
-    <message>
         <source>Details panel</source>
         <translation>Ayrıntı paneli</translation>
     </message>
@@ -17504,14 +17905,6 @@
         <translation>Başarısız olduktan sonra tahsil edildi (vaka %1)</translation>
     </message>
     <message>
-        <source>refunds and adjustments</source>
-        <translation>iadeler ve düzeltmeler</translation>
-    </message>
-    <message>
-        <source>Nothing is left to refund.</source>
-        <translation>İade edilecek tutar kalmadı.</translation>
-    </message>
-    <message>
         <source>Open case</source>
         <translation>Vakayı aç</translation>
     </message>
@@ -17528,24 +17921,48 @@
         <translation>net ödenen %1</translation>
     </message>
     <message>
-        <source>Record dispute…</source>
-        <translation>İtiraz kaydet…</translation>
+        <source>Nothing selected.</source>
+        <translation>Kayıt seçilmedi.</translation>
     </message>
     <message>
-        <source>This provider cannot cancel an open checkout page. It expires by itself.</source>
-        <translation>Bu sağlayıcı açık bir ödeme sayfasını iptal edemez. Sayfanın süresi kendiliğinden dolar.</translation>
+        <source>Record %1</source>
+        <translation>Kayıt %1</translation>
     </message>
     <message>
-        <source>Capture…</source>
-        <translation>Provizyonu kapat…</translation>
+        <source>No record has this ID.</source>
+        <translation>Bu kimlikte kayıt yok.</translation>
     </message>
     <message>
-        <source>Cancel payment…</source>
-        <translation>Ödemeyi iptal et…</translation>
+        <source>Loading the record…</source>
+        <translation>Kayıt yükleniyor…</translation>
     </message>
     <message>
-        <source>Open customer</source>
-        <translation>Müşteriyi aç</translation>
+        <source>Could not load the record.</source>
+        <translation>Kayıt yüklenemedi.</translation>
+    </message>
+    <message>
+        <source>evidence due %1</source>
+        <translation>kanıt için son gün %1</translation>
+    </message>
+    <message>
+        <source>Another payment paid this invoice.</source>
+        <translation>Bu fatura başka bir ödemeyle ödendi.</translation>
+    </message>
+    <message>
+        <source>Another payment for this invoice is open.</source>
+        <translation>Bu fatura için başka bir ödeme açık.</translation>
+    </message>
+    <message>
+        <source>Record tabs</source>
+        <translation>Kayıt sekmeleri</translation>
+    </message>
+    <message>
+        <source>Full page</source>
+        <translation>Tam sayfa</translation>
+    </message>
+    <message>
+        <source>Open payment</source>
+        <translation>Ödemeyi aç</translation>
     </message>
 </context>
 <context>
@@ -17574,14 +17991,6 @@
         <source>%1 of %2%3 payments</source>
         <translation>%1 / %2%3 ödeme</translation>
     </message>
-    <message>
-        <source>invoice</source>
-        <translation>fatura</translation>
-    </message>
-    <message>
-        <source>Invoice %1</source>
-        <translation>Fatura %1</translation>
-    </message>
     <message numerus="yes">
         <source>%n payments</source>
         <translation>
@@ -17600,10 +18009,6 @@
     <message>
         <source>field:value, for example state:unknown or amount&gt;%1</source>
         <translation>alan:değer, örneğin state:belirsiz veya amount&gt;%1</translation>
-    </message>
-    <message>
-        <source>refund</source>
-        <translation>iade</translation>
     </message>
     <message>
         <source>No payments yet.</source>
@@ -17634,18 +18039,6 @@
         <translation>En az %1 ödeme</translation>
     </message>
     <message>
-        <source>already paid this key&apos;s invoice</source>
-        <translation>bu anahtarın faturasını daha önce ödedi</translation>
-    </message>
-    <message>
-        <source>provider reference</source>
-        <translation>sağlayıcı referansı</translation>
-    </message>
-    <message>
-        <source>payment ID</source>
-        <translation>ödeme kimliği</translation>
-    </message>
-    <message>
         <source>idempotency key</source>
         <translation>idempotency anahtarı</translation>
     </message>
@@ -17666,14 +18059,6 @@
     <message>
         <source>One appears here a day before it expires, or halfway through a shorter hold.</source>
         <translation>Provizyon, süresi dolmadan bir gün önce, daha kısaysa sürenin yarısında burada görünür.</translation>
-    </message>
-    <message>
-        <source>capture or cancellation</source>
-        <translation>provizyon kapama veya iptal</translation>
-    </message>
-    <message>
-        <source>metadata</source>
-        <translation>üst veri</translation>
     </message>
     <message>
         <source>Today</source>
@@ -19154,30 +19539,10 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::recovery::CauseList</name>
+    <name>tekil::ui::record::RecordPage</name>
     <message>
-        <source>Causes</source>
-        <translation>Nedenler</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments, same cause</source>
-        <translation>
-            <numerusform>%n ödeme, aynı neden</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Other causes</source>
-        <translation>Diğer nedenler</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments to review individually</source>
-        <translation>
-            <numerusform>Tek tek incelenecek %n ödeme</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No common cause</source>
-        <translation>Ortak neden yok</translation>
+        <source>Record</source>
+        <translation>Kayıt</translation>
     </message>
 </context>
 <context>
@@ -19212,393 +19577,6 @@
     <message>
         <source>Enter a note.</source>
         <translation>Not girin.</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::PaymentsPanel</name>
-    <message>
-        <source>Oldest first</source>
-        <translation>Eskiden yeniye</translation>
-    </message>
-    <message>
-        <source>Newest first</source>
-        <translation>Yeniden eskiye</translation>
-    </message>
-    <message>
-        <source>Largest first</source>
-        <translation>Büyükten küçüğe</translation>
-    </message>
-    <message>
-        <source>Smallest first</source>
-        <translation>Küçükten büyüğe</translation>
-    </message>
-    <message>
-        <source>Show all</source>
-        <translation>Tümünü göster</translation>
-    </message>
-    <message>
-        <source>Every payment has a known outcome.</source>
-        <translation>Tüm ödemelerin sonucu belli.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n selected</source>
-        <translation>
-            <numerusform>%n seçili</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select at most %1 payments.</source>
-        <translation>En çok %1 ödeme seçin.</translation>
-    </message>
-    <message>
-        <source>Invoice %1</source>
-        <translation>Fatura %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments</source>
-        <translation>
-            <numerusform>%n ödeme</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>invoice %1</source>
-        <translation>fatura %1</translation>
-    </message>
-    <message>
-        <source>Unknown payments</source>
-        <translation>Belirsiz ödemeler</translation>
-    </message>
-    <message>
-        <source>field:value, for example provider:bank or amount&gt;%1</source>
-        <translation>alan:değer, örneğin provider:bank veya amount&gt;%1</translation>
-    </message>
-    <message>
-        <source>invoice: key: merchant: provider: currency: amount&gt; created: id:</source>
-        <translation>invoice: key: merchant: provider: currency: amount&gt; created: id:</translation>
-    </message>
-    <message>
-        <source>Add note…</source>
-        <translation>Not ekle…</translation>
-    </message>
-    <message>
-        <source>Payments</source>
-        <translation>Ödemeler</translation>
-    </message>
-    <message>
-        <source>Highest amount × age first</source>
-        <translation>Tutar × süreye göre</translation>
-    </message>
-    <message>
-        <source>Sort: %1</source>
-        <translation>Sıralama: %1</translation>
-    </message>
-    <message>
-        <source>No Unknown payments match.</source>
-        <translation>Filtreye uyan belirsiz ödeme yok.</translation>
-    </message>
-    <message>
-        <source>Clear the filter to see all Unknown payments.</source>
-        <translation>Tüm belirsiz ödemeler için filtreyi temizleyin.</translation>
-    </message>
-    <message>
-        <source>No Unknown payments.</source>
-        <translation>Belirsiz ödeme yok.</translation>
-    </message>
-    <message>
-        <source>A request for this payment is already open.</source>
-        <translation>Bu ödeme için zaten açık bir talep var.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n with the same cause</source>
-        <translation>
-            <numerusform>aynı nedenli %n ödeme</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Inquire oldest %1</source>
-        <translation>En eski %1 ödemeyi sorgula</translation>
-    </message>
-    <message>
-        <source>Inquire all %1</source>
-        <translation>%1 ödemeyi sorgula</translation>
-    </message>
-    <message>
-        <source>Inquire now</source>
-        <translation>Sorgula</translation>
-    </message>
-    <message>
-        <source>Unassign</source>
-        <translation>Atamayı kaldır</translation>
-    </message>
-    <message>
-        <source>Assign oldest %1 to me</source>
-        <translation>En eski %1 ödemeyi üzerime al</translation>
-    </message>
-    <message>
-        <source>Assign all %1 to me</source>
-        <translation>%1 ödemeyi üzerime al</translation>
-    </message>
-    <message>
-        <source>Assign to me</source>
-        <translation>Üzerime al</translation>
-    </message>
-    <message>
-        <source>The list is loading.</source>
-        <translation>Liste yükleniyor.</translation>
-    </message>
-    <message>
-        <source>The selected payments are no longer listed.</source>
-        <translation>Seçilen ödemeler artık listede değil.</translation>
-    </message>
-    <message>
-        <source>Select payments or a cause.</source>
-        <translation>Ödeme veya neden seçin.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>Değişiklik yapılmadı.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments in total</source>
-        <translation>
-            <numerusform>Toplam %n ödeme</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 or more payments</source>
-        <translation>En az %1 ödeme</translation>
-    </message>
-    <message>
-        <source>Reassign…</source>
-        <translation>Başkasına ata…</translation>
-    </message>
-    <message>
-        <source>Mark as charged…</source>
-        <translation>Tahsil edildi…</translation>
-    </message>
-    <message>
-        <source>Mark as not charged…</source>
-        <translation>Tahsil edilmedi…</translation>
-    </message>
-    <message>
-        <source>The list is limited to the cause chosen above.</source>
-        <translation>Liste, yukarıda seçilen nedenle sınırlı.</translation>
-    </message>
-    <message>
-        <source>The list is limited to the age chosen above.</source>
-        <translation>Liste, yukarıda seçilen süreyle sınırlı.</translation>
-    </message>
-    <message>
-        <source>Mark %1 as charged…</source>
-        <translation>%1 ödeme tahsil edildi…</translation>
-    </message>
-    <message>
-        <source>Mark %1 as not charged…</source>
-        <translation>%1 ödeme tahsil edilmedi…</translation>
-    </message>
-    <message>
-        <source>The request awaits approval.</source>
-        <translation>Talep onay bekliyor.</translation>
-    </message>
-    <message>
-        <source>Follow it on the Approvals page.</source>
-        <translation>Onaylar sayfasından izleyebilirsiniz.</translation>
-    </message>
-    <message>
-        <source>Resolve from a list</source>
-        <translation>Listeden sonuçlandır</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::RefundsPanel</name>
-    <message>
-        <source>Age</source>
-        <translation>Süre</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Invoice</source>
-        <translation>Fatura</translation>
-    </message>
-    <message>
-        <source>Next step</source>
-        <translation>Sonraki adım</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Cause</source>
-        <translation>Neden</translation>
-    </message>
-    <message>
-        <source>Merchant</source>
-        <translation>İşyeri</translation>
-    </message>
-    <message>
-        <source>Refund ID</source>
-        <translation>İade kimliği</translation>
-    </message>
-    <message>
-        <source>Contact the provider</source>
-        <translation>Sağlayıcıyla görüşün</translation>
-    </message>
-    <message>
-        <source>Resolution requested</source>
-        <translation>Onaya gönderildi</translation>
-    </message>
-    <message>
-        <source>Inquiry at %1</source>
-        <translation>Sorgu: %1</translation>
-    </message>
-    <message>
-        <source>Refunds shown: %1 of %2</source>
-        <translation>Gösterilen iade: %1 / %2</translation>
-    </message>
-    <message>
-        <source>No Unknown refunds.</source>
-        <translation>Belirsiz iade yok.</translation>
-    </message>
-    <message>
-        <source>Every refund has a known outcome.</source>
-        <translation>Tüm iadelerin sonucu belli.</translation>
-    </message>
-    <message>
-        <source>Not connected to the database.</source>
-        <translation>Veritabanı bağlantısı yok.</translation>
-    </message>
-    <message>
-        <source>A request for this refund is already open.</source>
-        <translation>Bu iade için zaten açık bir talep var.</translation>
-    </message>
-    <message>
-        <source>Select a refund to resolve it.</source>
-        <translation>Sonuçlandırmak için bir iade seçin.</translation>
-    </message>
-    <message>
-        <source>Show request</source>
-        <translation>Talebi göster</translation>
-    </message>
-    <message>
-        <source>refund of invoice %1</source>
-        <translation>%1 faturasının iadesi</translation>
-    </message>
-    <message>
-        <source>Refunds</source>
-        <translation>İadeler</translation>
-    </message>
-    <message>
-        <source>Payment</source>
-        <translation>Ödeme</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::RiskLine</name>
-    <message numerus="yes">
-        <source>%1: %n payments, %2</source>
-        <translation>
-            <numerusform>%1: %n ödeme, %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>over the limit</source>
-        <translation>limit aşıldı</translation>
-    </message>
-    <message>
-        <source>Under 5 min</source>
-        <translation>5 dk altı</translation>
-    </message>
-    <message>
-        <source>5 to 30 min</source>
-        <translation>5–30 dk</translation>
-    </message>
-    <message>
-        <source>30 min to 2 h</source>
-        <translation>30 dk – 2 sa</translation>
-    </message>
-    <message>
-        <source>2 to 24 h</source>
-        <translation>2–24 sa</translation>
-    </message>
-    <message>
-        <source>Over 24 h</source>
-        <translation>24 sa üzeri</translation>
-    </message>
-    <message>
-        <source>%1: not available</source>
-        <translation>%1: bilinmiyor</translation>
-    </message>
-    <message>
-        <source>Amount at risk</source>
-        <translation>Riskteki tutar</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::UnknownPage</name>
-    <message>
-        <source>Unknown</source>
-        <translation>Belirsiz</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments awaiting an outcome</source>
-        <translation>
-            <numerusform>%n ödeme sonuç bekliyor</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::WithdrawalsPanel</name>
-    <message>
-        <source>Age</source>
-        <translation>Süre</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
-    </message>
-    <message>
-        <source>Cause</source>
-        <translation>Neden</translation>
-    </message>
-    <message>
-        <source>Next step</source>
-        <translation>Sonraki adım</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Merchant</source>
-        <translation>İşyeri</translation>
-    </message>
-    <message>
-        <source>In transit</source>
-        <translation>Yolda</translation>
-    </message>
-    <message>
-        <source>Withdrawals shown: %1 of %2</source>
-        <translation>Gösterilen para çekme: %1 / %2</translation>
-    </message>
-    <message>
-        <source>No Unknown withdrawals.</source>
-        <translation>Belirsiz para çekme yok.</translation>
-    </message>
-    <message>
-        <source>Every withdrawal has a known outcome.</source>
-        <translation>Tüm para çekmelerin sonucu belli.</translation>
-    </message>
-    <message>
-        <source>Withdrawals</source>
-        <translation>Para çekmeler</translation>
     </message>
 </context>
 <context>
@@ -19824,97 +19802,112 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::transfers::LinkList</name>
+    <name>tekil::ui::transactions::DisputesPage</name>
     <message>
-        <source>From account %1 · %2</source>
-        <translation>Gönderen hesap %1 · %2</translation>
+        <source>Status</source>
+        <translation>Durum</translation>
     </message>
     <message>
-        <source>To account %1 · %2</source>
-        <translation>Alıcı hesap %1 · %2</translation>
+        <source>Evidence due</source>
+        <translation>Kanıt son tarihi</translation>
     </message>
     <message>
-        <source>Approval request: %1 · %2</source>
-        <translation>Onay talebi: %1 · %2</translation>
+        <source>Amount</source>
+        <translation>Tutar</translation>
     </message>
     <message>
-        <source>Case %1, open: %2</source>
-        <translation>Vaka %1, açık: %2</translation>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
     </message>
     <message>
-        <source>Case %1, resolved: %2</source>
-        <translation>Vaka %1, çözüldü: %2</translation>
+        <source>Reason</source>
+        <translation>Gerekçe</translation>
     </message>
     <message>
-        <source>Message %1 is parked</source>
-        <translation>%1 mesajı askıda</translation>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
     </message>
     <message>
-        <source>Message %1 is not delivered yet</source>
-        <translation>%1 mesajı henüz iletilmedi</translation>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
     </message>
     <message>
-        <source>Settlement line of %1: %2, line %3</source>
-        <translation>%1 mutabakat satırı: %2, satır %3</translation>
+        <source>Reference</source>
+        <translation>Referans</translation>
     </message>
     <message>
-        <source>Bank entry of %1: %2, line %3</source>
-        <translation>%1 banka hareketi: %2, satır %3</translation>
+        <source>Disputes come from provider events and settlement files. To enter one from an e-mail, open its payment and choose Record dispute.</source>
+        <translation>İtirazlar sağlayıcı olaylarından ve mutabakat dosyalarından gelir. E-postayla gelen bir itiraz için ödemeyi açıp İtiraz kaydet&apos;i seçin.</translation>
     </message>
     <message>
-        <source>Open: %1</source>
-        <translation>Aç: %1</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::transfers::MovementDetail</name>
-    <message>
-        <source>No transfer or withdrawal has this ID.</source>
-        <translation>Bu kimlikte bir virman veya para çekme yok.</translation>
+        <source>No open disputes.</source>
+        <translation>Açık itiraz yok.</translation>
     </message>
     <message>
-        <source>none posted</source>
-        <translation>kayıt yok</translation>
+        <source>No closed disputes.</source>
+        <translation>Kapanmış itiraz yok.</translation>
     </message>
     <message>
-        <source>Not connected. Actions are unavailable.</source>
-        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
+        <source>No disputes yet.</source>
+        <translation>Henüz itiraz yok.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n disputes in total</source>
+        <translation>
+            <numerusform>Toplam %n itiraz</numerusform>
+        </translation>
     </message>
     <message>
-        <source>A request for this withdrawal is already open.</source>
-        <translation>Bu para çekme için zaten açık bir talep var.</translation>
+        <source>%1 or more disputes</source>
+        <translation>%1 veya daha fazla itiraz</translation>
     </message>
     <message>
-        <source>Note added.</source>
-        <translation>Not eklendi.</translation>
+        <source>Open</source>
+        <translation>Açık</translation>
     </message>
     <message>
-        <source>Status inquiry queued.</source>
-        <translation>Durum sorgusu kuyruğa alındı.</translation>
+        <source>Closed</source>
+        <translation>Kapanan</translation>
     </message>
     <message>
-        <source>Attempts</source>
-        <translation>Denemeler</translation>
+        <source>All</source>
+        <translation>Tümü</translation>
     </message>
     <message>
-        <source>Inquire now</source>
-        <translation>Sorgula</translation>
+        <source>Dispute filter</source>
+        <translation>İtiraz filtresi</translation>
     </message>
     <message>
-        <source>Add note…</source>
-        <translation>Not ekle…</translation>
-    </message>
-    <message>
-        <source>Nothing selected.</source>
-        <translation>Kayıt seçilmedi.</translation>
-    </message>
-    <message>
-        <source>Select one in the list, or search with Ctrl+K.</source>
-        <translation>Listeden seçin veya Ctrl+K ile arayın.</translation>
+        <source>Disputes</source>
+        <translation>İtirazlar</translation>
     </message>
 </context>
 <context>
-    <name>tekil::ui::transfers::MovementPanel</name>
+    <name>tekil::ui::transactions::TransactionList</name>
+    <message>
+        <source>Today</source>
+        <translation>Bugün</translation>
+    </message>
+    <message>
+        <source>Completed yesterday</source>
+        <translation>Dünün tamamlananları</translation>
+    </message>
+    <message>
+        <source>Failed in the last 7 days</source>
+        <translation>Son 7 günün başarısızları</translation>
+    </message>
+    <message>
+        <source>Awaiting approval</source>
+        <translation>Onay bekliyor</translation>
+    </message>
+    <message>
+        <source>Unknown outcome</source>
+        <translation>Sonucu belirsiz olanlar</translation>
+    </message>
+    <message>
+        <source>Returned by the bank</source>
+        <translation>Bankadan geri döndü</translation>
+    </message>
     <message>
         <source>Status</source>
         <translation>Durum</translation>
@@ -19928,10 +19921,6 @@
         <translation>Oluşturma</translation>
     </message>
     <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
-    </message>
-    <message>
         <source>Merchant</source>
         <translation>İşyeri</translation>
     </message>
@@ -19942,6 +19931,10 @@
     <message>
         <source>Idempotency key</source>
         <translation>Idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
     </message>
     <message>
         <source>Destination</source>
@@ -19960,6 +19953,22 @@
         <translation>Alıcı hesap</translation>
     </message>
     <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Refunds</source>
+        <translation>İadeler</translation>
+    </message>
+    <message>
+        <source>Transfers</source>
+        <translation>Transferler</translation>
+    </message>
+    <message>
+        <source>Withdrawals</source>
+        <translation>Para çekmeler</translation>
+    </message>
+    <message>
         <source>Nothing matches %1.</source>
         <translation>%1 ile eşleşen kayıt yok.</translation>
     </message>
@@ -19970,6 +19979,14 @@
     <message>
         <source>Clear filter</source>
         <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>No refunds yet.</source>
+        <translation>Henüz iade yok.</translation>
+    </message>
+    <message>
+        <source>To request one, open its payment.</source>
+        <translation>İade istemek için ödemesini açın.</translation>
     </message>
     <message>
         <source>No transfers yet.</source>
@@ -19999,65 +20016,6 @@
     <message>
         <source>field:value, for example state:failed or metadata.order:A-7</source>
         <translation>alan:değer, örneğin state:failed veya metadata.order:A-7</translation>
-    </message>
-    <message>
-        <source>Withdrawals</source>
-        <translation>Para çekmeler</translation>
-    </message>
-    <message>
-        <source>Transfers</source>
-        <translation>Virmanlar</translation>
-    </message>
-    <message>
-        <source>Today</source>
-        <translation>Bugün</translation>
-    </message>
-    <message>
-        <source>Completed yesterday</source>
-        <translation>Dünün tamamlananları</translation>
-    </message>
-    <message>
-        <source>Failed in the last 7 days</source>
-        <translation>Son 7 günün başarısızları</translation>
-    </message>
-    <message>
-        <source>Awaiting approval</source>
-        <translation>Onay bekliyor</translation>
-    </message>
-    <message>
-        <source>Unknown outcome</source>
-        <translation>Sonucu belirsiz olanlar</translation>
-    </message>
-    <message>
-        <source>Returned by the bank</source>
-        <translation>Bankadan geri döndü</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::transfers::TransfersPage</name>
-    <message>
-        <source>ID</source>
-        <translation>Kimlik</translation>
-    </message>
-    <message>
-        <source>idempotency key</source>
-        <translation>idempotency anahtarı</translation>
-    </message>
-    <message>
-        <source>reference</source>
-        <translation>referans</translation>
-    </message>
-    <message>
-        <source>metadata</source>
-        <translation>üst veri</translation>
-    </message>
-    <message>
-        <source>already used this key&apos;s reference</source>
-        <translation>bu anahtarın referansını daha önce kullandı</translation>
-    </message>
-    <message>
-        <source>Transfers</source>
-        <translation>Transferler</translation>
     </message>
 </context>
 </TS>
