@@ -68,7 +68,7 @@ protected:
         const QFont strong = faceFont(Face::Body, QFont::DemiBold), second = faceFont(Face::Second);
         const QFontMetrics metrics(strong);
         QString sums = m_sums.join(u"  "_s);
-        if (metrics.horizontalAdvance(sums) > width() / 3 && m_sums.size() > 1) // the tooltip has them all
+        if (metrics.horizontalAdvance(sums) > width() / 2 && m_sums.size() > 1) // the tooltip has them all
             sums = m_sums.front() + u"  +"_s + QString::number(m_sums.size() - 1);
         const int right = width() - px(16) - metrics.horizontalAdvance(sums), baseline = baselineOf(rect());
         const QString title = metrics.elidedText(m_title, Qt::ElideRight, right - left - px(16));

@@ -6,7 +6,6 @@
 #include "ui/reconciliation/cases/case_detail.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/evidence/evidence_view.h"
-#include "ui/recovery/refunds_panel.h"
 
 #include <QComboBox>
 #include <QPlainTextEdit>

@@ -6,7 +6,6 @@
 #include "ui/lists/list_page.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/payments/payment_timeline.h"
-#include "ui/recovery/payments_panel.h"
 #include "ui/widgets/inputs/action_bar.h"
 
 #include <QMenu>

@@ -131,8 +131,9 @@ private Q_SLOTS:
         QCOMPARE(record.entries.at(0).amountMinor + record.entries.at(1).amountMinor, 0);
         QCOMPARE(record.entries.at(0).accountId, 101);
         QVERIFY(record.reservation && record.reservation->state == ReservationState::Finalized);
-        const auto* block = inspector()->findChild<EntriesBlock*>();
-        QVERIFY(block->accessibleDescription().contains(u"−1,000.00 TRY"_s));
+        QVERIFY(std::ranges::any_of(inspector()->findChildren<EntriesBlock*>(), [](const EntriesBlock* block) {
+            return block->isVisible() && block->accessibleDescription().contains(u"−1,000.00 TRY"_s);
+        }));
         QVERIFY(texts(inspector()).contains(u"bank-77"_s));
         QCOMPARE(m_console->seed().problems(), std::string());
     }

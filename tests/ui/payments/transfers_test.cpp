@@ -11,6 +11,7 @@
 #include "ui/records/payments/payment_timeline.h"
 #include "ui/records/recovery/work_dialogs.h"
 #include "ui/reports/report.h"
+#include "ui/widgets/inputs/count_tabs.h"
 #include "ui/widgets/text/format.h"
 
 #include <QComboBox>
@@ -148,8 +149,10 @@ private Q_SLOTS:
         settle();
         const payments::PaymentInspector* detail = recordIn(m_window);
         for (const QString& text : {u"ba_main"_s, u"account_closed"_s, u"order: O-W1"_s, u"friday.csv"_s,
-                                    u"From account 101"_s, u"withdrawal.returned"_s, u"returned HTTP 200"_s})
+                                    u"From account 101"_s, u"withdrawal.returned"_s})
             QVERIFY2(textsUnder(detail).contains(text), qPrintable(text));
+        detail->findChild<CountTabs*>()->setCurrentIndex(2); // Attempts
+        QVERIFY(textsUnder(detail).contains(u"returned HTTP 200"_s));
         QVERIFY2(history(detail).contains(u"Amount reserved|Sent to bank, attempt 1|Paid by bank: Completed|"_s),
                  qPrintable(history(detail)));
         QVERIFY(history(detail).endsWith(u"Returned by the bank"_s));

@@ -4,8 +4,8 @@
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
 #include "tests/support/ui_screens.h"
+#include "ui/inbox/cause_list.h"
 #include "ui/records/overview/overview_words.h"
-#include "ui/recovery/risk_line.h"
 #include "ui/widgets/diagrams/state_diagram.h"
 #include "ui/widgets/text/figures.h"
 
@@ -122,19 +122,18 @@ private Q_SLOTS:
 
     void theAmountAtRiskHasOneSumPerCurrency()
     {
-        recovery::UnknownReading reading;
-        reading.isRead = true;
+        inbox::InboxSummary summary;
+        summary.isRead = true;
+        summary.causes = {{u"bank"_s, u"timeout"_s, 1, 2, {4, {}}}};
         for (const Amount& sum : kOutage)
-            reading.all.money.add(sum);
-        recovery::RiskLine line;
-        line.setReading(reading);
-        line.resize(768, line.heightForWidth(768));
-        line.show();
-        QCOMPARE(missingFrom(line, kOutageSums), QStringList());
-        reading.ages.front() = reading.all;
-        line.setReading(reading);
-        QCOMPARE(missingFrom(*line.findChild<QAbstractButton*>(), kOutageSums), QStringList());
-        QCOMPARE(misreadTexts(line), QStringList());
+            summary.causes.front().sums.money.add(sum);
+        inbox::CauseList causes;
+        causes.setReading(summary, 3);
+        causes.resize(1'160, causes.height());
+        causes.show();
+        QWidget& row = *causes.rowOf(summary.causes.front().key());
+        QCOMPARE(missingFrom(row, kOutageSums), QStringList());
+        QCOMPARE(misreadTexts(row), QStringList());
     }
 
     void sumsThatFindNoPlaceAreCounted()
