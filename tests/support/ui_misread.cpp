@@ -46,7 +46,9 @@ QStringList misreadIn(QWidget& widget)
         if (isCutFigure(texts.at(i)))
             wrong << texts.at(i).text + u" is cut"_s;
         for (int j = i + 1; j < texts.size(); ++j)
-            if (texts.at(i).letters.intersects(texts.at(j).letters))
+            // Qt paints a selected text twice.
+            if (texts.at(i).letters.intersects(texts.at(j).letters)
+                && !(texts.at(i).text == texts.at(j).text && texts.at(i).letters == texts.at(j).letters))
                 wrong << texts.at(i).text + u" runs into "_s + texts.at(j).text;
     }
     return wrong;
@@ -126,7 +128,9 @@ void forEachTab(const QWidget* owner, const std::function<void(const QString&)>&
 QStringList misreadTexts(QWidget& widget)
 {
     QList<QWidget*> all = widget.findChildren<QWidget*>();
-    all.removeIf([&widget](const QWidget* one) { return !one->isVisibleTo(&widget) || paintsNoText(*one); });
+    all.removeIf([&widget](const QWidget* one) {
+        return !one->isVisibleTo(&widget) || one->size().isEmpty() || paintsNoText(*one);
+    });
     all.prepend(&widget);
     QStringList wrong;
     for (QWidget* one : all)

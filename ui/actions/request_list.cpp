@@ -1,6 +1,7 @@
 #include "ui/actions/request_list.h"
 
 #include "ui/records/actions/action_words.h"
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/theme/icons.h"
 
@@ -74,8 +75,7 @@ private:
         painter.setFont(font);
         painter.setPen(color);
         const int room = edge - line.left() - px(8);
-        painter.drawText(QPoint(line.left(), baselineOf(line)),
-                         QFontMetrics(font).elidedText(text, Qt::ElideRight, room));
+        painter.drawText(QPoint(line.left(), baselineOf(line)), elideWhole(QFontMetrics(font), text, room));
     }
     static void paintFirst(QPainter& painter, const QRect& line, const RequestHead& head, const Tokens& t)
     {

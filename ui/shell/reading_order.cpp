@@ -37,8 +37,10 @@ QVector<QWidget*> childrenInOrder(const QWidget* parent)
     for (QWidget* child : parent->findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
         if (!child->isWindow() && !widgets.contains(child))
             others << child;
-    std::sort(others.begin(), others.end(),
-              [](const QWidget* a, const QWidget* b) { return std::pair(a->y(), a->x()) < std::pair(b->y(), b->x()); });
+    if (!parent->property("keepsTabOrder").toBool())
+        std::sort(others.begin(), others.end(), [](const QWidget* a, const QWidget* b) {
+            return std::pair(a->y(), a->x()) < std::pair(b->y(), b->x());
+        });
     return widgets + others;
 }
 

@@ -151,6 +151,7 @@ private Q_SLOTS:
         m_console->sql("update tekil.payment set created_at = created_at - interval '2 days'");
         ListPage* page = listAt(u"payments"_s, u"operations1"_s);
         m_window->resize(1280, 720);
+        page->open(id); // its panel narrows the list
         for (QAction* action : page->table()->columnMenu()->actions())
             if (action->text() == u"Customer"_s)
                 action->setChecked(true);

@@ -2,7 +2,6 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/ui/widgets/sample_records.h"
-#include "ui/widgets/diagrams/metric_tile.h"
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
 
@@ -51,36 +50,6 @@ class LargeTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     // B110
-    void aLiveLineOfAHundredThousandPointsNeverHoldsTheWindow()
-    {
-        SparkValues values(kPoints);
-        for (int i = 0; i < kPoints; ++i)
-            values[i] = i % 1'000 == 999 ? std::optional<std::int64_t>() : 1'000 + i * 7'919 % 400;
-        values[54'321] = 1'000'000; // one peak among them
-        MetricTile tile;
-        tile.resize(640, 116);
-        tile.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&tile));
-        const std::int64_t longest = longestTurn(20, [&](int turn) {
-            values[turn] = turn;
-            TileFace face;
-            face.name = u"Payments"_s;
-            face.line = values;
-            tile.setFace(face);
-            tile.repaint();
-        });
-        qInfo("the longest turn took %lld µs", static_cast<long long>(longest / 1'000));
-        QVERIFY2(longest < kLimitNs, "the window stood still");
-        // The peak is one point of a hundred thousand, and it is seen: the line's top stands above its middle.
-        const QImage image = test::imageOf(tile);
-        const QColor paper = image.pixelColor(320, 112);
-        int inked = 0;
-        for (int y = 68; y < 80; ++y)
-            for (int x = 300; x < 400; ++x)
-                inked += image.pixelColor(x, y) != paper ? 1 : 0;
-        QVERIFY(inked > 5);
-    }
-
     void aLiveTableOfAHundredThousandRowsNeverHoldsTheWindow()
     {
         SampleRecords records(kPoints);

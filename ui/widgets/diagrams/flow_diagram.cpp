@@ -145,8 +145,9 @@ private:
 FlowDiagram::FlowDiagram(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+    setProperty("keepsTabOrder", true); // Tab follows the paths, not the rows
     for (const QString& name :
-         u"New replay duplicate mismatch Processing AwaitingCustomer Authorized Unknown Completed Failed Canceled"_s
+         u"AwaitingCustomer Authorized New replay duplicate mismatch Processing Unknown Completed Failed Canceled"_s
              .split(u' ')) {
         m_nodes.insert(name, new FlowNode(name, this));
         connect(node(name), &QAbstractButton::clicked, this, [this, name] { Q_EMIT activated(name); });

@@ -19,7 +19,7 @@ void MetricTile::setFace(const TileFace& face)
 {
     m_face = face;
     QStringList all{face.name, (face.value + QChar(u' ') + face.unit).trimmed()};
-    for (const QString& more : QStringList{face.period, face.note, face.words, face.moreWords} + face.sums)
+    for (const QString& more : QStringList{face.period, face.words, face.moreWords} + face.sums)
         if (!more.isEmpty())
             all << more;
     setAccessibleName(all.join(QStringView(u", ")));
@@ -69,16 +69,7 @@ void MetricTile::paintEvent(QPaintEvent*)
     painter.setPen(t.ink2);
     painter.drawText(QPoint(unitLeft, baseline), m_face.unit);
     const int valueRight = unitLeft + smallMetrics.horizontalAdvance(m_face.unit);
-    if (m_face.sums.isEmpty()) {
-        painter.setFont(faceFont(Face::Small));
-        // What has no room beside the value is not shown at all; the tile's accessible name has it.
-        if (const int left = inner.right() - painter.fontMetrics().horizontalAdvance(m_face.note);
-            left > valueRight + px(6))
-            painter.drawText(QPoint(left, baseline), m_face.note);
-        paintWords(painter, inner);
-    } else {
-        paintSums(painter, inner, valueRight);
-    }
+    m_face.sums.isEmpty() ? paintWords(painter, inner) : paintSums(painter, inner, valueRight);
     if (hasFocus())
         drawRing(painter, rect(), px(2), px(4), t.focus);
 }
@@ -102,9 +93,6 @@ void MetricTile::paintSums(QPainter& painter, const QRect& inner, int valueRight
 void MetricTile::paintWords(QPainter& painter, const QRect& inner) const
 {
     const Tokens& t = tokensFor(this);
-    if (m_face.line)
-        return drawSparkLine(painter, QRect(inner.left(), inner.top() + px(58), inner.width(), px(38)), *m_face.line,
-                             t.ink, t);
     const QFontMetrics metrics(faceFont(Face::Second));
     painter.setFont(faceFont(Face::Second));
     painter.setPen(t.ink);

@@ -1,8 +1,6 @@
-// A tile of the overview: its name, one value, and below it a line of recent values or a line of words. A click opens
-// what it counts.
+// A tile: its name, one value, and words or sums below it. A click opens what it counts.
 #pragma once
 
-#include "ui/widgets/diagrams/spark_line.h"
 #include "ui/widgets/theme/state_shape.h"
 
 #include <QAbstractButton>
@@ -13,12 +11,10 @@ struct TileFace {
     QString name;
     QString value; // "412.7"
     QString unit;  // "/s"
-    QString note;  // at the right of the value: "peak 31 /s"
     QString words; // below: "44,032.40 TRY held"
     QString moreWords;
     QString period; // of the value, at the right of the name: "last 10 s"
-    QStringList sums; // one per currency, in place of the note and the words
-    std::optional<SparkValues> line;
+    QStringList sums; // one per currency, in place of the words
     std::optional<Shape> shape; // before the name
     bool asks = false;          // the value stands in the shape's hue
 };

@@ -1,6 +1,7 @@
 // The small controls' looks.
 #include "ui/widgets/inputs/controls.h"
 
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
 
 #include <QEvent>
@@ -152,7 +153,9 @@ void Label::paintEvent(QPaintEvent* event)
     QPainter painter(this);
     painter.setPen(palette().color(foregroundRole()));
     const QRect room = contentsRect();
-    const QString shown = tooLong ? fontMetrics().elidedText(text(), Qt::ElideRight, room.width()) : text();
+    const QString shown = !tooLong               ? text()
+                          : m_face == Face::Mono ? fontMetrics().elidedText(text(), Qt::ElideRight, room.width())
+                                                 : elideWhole(fontMetrics(), text(), room.width());
     painter.drawText(room, static_cast<int>(alignment()) | Qt::TextSingleLine, shown);
 }
 

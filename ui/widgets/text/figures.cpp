@@ -2,6 +2,7 @@
 #include "ui/widgets/text/figures.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace tekil::ui {
 
@@ -19,6 +20,13 @@ QFont fontWithRoom(Face largest, QFont::Weight weight, qreal room, const QString
     if (const qreal width = QFontMetricsF(font).horizontalAdvance(text); width > room && room > 0)
         font.setStretch(std::max(1, static_cast<int>(100 * room / width) - 1));
     return font;
+}
+
+QString elideWhole(const QFontMetrics& metrics, const QString& text, int room)
+{
+    static const QRegularExpression cutFigure(u"(\\A|\\s)(?:[−-]?[0-9][0-9.,]*)…\\z"_s);
+    QString shown = metrics.elidedText(text, Qt::ElideRight, room);
+    return shown == text ? shown : shown.replace(cutFigure, u"\\1…"_s);
 }
 
 QStringList wrapSums(const QStringList& sums, Face face, int room, int lines)

@@ -24,6 +24,9 @@ Face faceWithRoom(Face largest, QFont::Weight weight, qreal room, const QString&
 // That face's font, condensed if even the smallest face is too wide.
 QFont fontWithRoom(Face largest, QFont::Weight weight, qreal room, const QString& text);
 
+// Elides the end of a text, and drops a number of which only some digits would be left.
+QString elideWhole(const QFontMetrics& metrics, const QString& text, int room);
+
 // Packs whole sums into at most `lines` lines of `room` pixels. Those that find no place are counted: "+2 more".
 QStringList wrapSums(const QStringList& sums, Face face, int room, int lines);
 
