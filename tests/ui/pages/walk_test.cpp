@@ -317,7 +317,7 @@ private Q_SLOTS:
         QVector<DeskPage*> pages;
         for (const RailEntry& entry : railEntries(m_window->pages(), u"finance"_s))
             pages << entry.pages;
-        QCOMPARE(pages.size(), m_window->pages().size() - (m_window->page(u"record"_s) ? 1 : 0));
+        QCOMPARE(pages.size(), m_window->pages().size() - 1); // all but the record
         for (qsizetype step = 1; step <= pages.size(); ++step) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_PageDown, Qt::ControlModifier);
             QCOMPARE(m_window->page(), pages.at(step % pages.size()));

@@ -60,7 +60,7 @@ private Q_SLOTS:
         QFETCH(QString, login);
         QFETCH(QString, words);
         m_window = m_console->signIn(login);
-        QCOMPARE(railWords(), m_window->page(u"inbox"_s) ? words : words.remove(u"Inbox "_s));
+        QCOMPARE(railWords(), words);
     }
 
     void otherRolesPagesAreUnderMoreWithoutBadges()
