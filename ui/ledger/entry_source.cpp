@@ -26,8 +26,8 @@ QVector<Column> entryColumns()
         {u"credit"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Credit")), ColumnKind::Money, 96},
         {u"balance"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Balance")), ColumnKind::Money, 116, false, false, false},
     };
-    columns[1].dropOrder = 3;
-    columns[2].dropOrder = 1;
+    columns[1].dropOrder = 1;
+    columns[2].dropOrder = 3;
     columns[4].dropOrder = 2;
     columns[4].secondary = true;
     return columns;

@@ -29,8 +29,8 @@ QVector<Column> reservationColumns()
         {u"payment"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Record")), ColumnKind::Id, 88},
         {u"outcome"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Outcome")), ColumnKind::Text, 200},
     };
-    columns[AgeAt].dropOrder = 2;
-    columns[PaymentAt].dropOrder = 1;
+    columns[AgeAt].dropOrder = 1;
+    columns[PaymentAt].dropOrder = 2;
     columns[OutcomeAt].secondary = true;
     return columns;
 }

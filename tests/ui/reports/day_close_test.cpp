@@ -97,7 +97,8 @@ private Q_SLOTS:
         form->actButton()->click();
         QTRY_VERIFY(textsUnder(m_detail).contains(u"finance1 has requested its close."_s));
 
-        MainWindow* approver = m_console->signInAt(u"approvals"_s, u"finance2"_s);
+        MainWindow* approver = m_console->signIn(u"finance2"_s);
+        approver->showPage(u"approvals"_s);
         const actions::RequestDetail* request = static_cast<actions::ApprovalsPage*>(approver->page())->detail();
         QTRY_VERIFY(request->record() && request->approveButton()->isEnabled());
         QCOMPARE(request->findChild<days::TrialBalanceView*>()->model()->machineText(1, 2), u"1250.00"_s);
