@@ -294,7 +294,15 @@ QWidget* RequestDetail::buildHead()
 QWidget* RequestDetail::buildMiddle()
 {
     auto* content = new QWidget;
-    auto* columns = new QHBoxLayout(content);
+    auto* rows = new QVBoxLayout(content);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(0);
+    m_balancesTitle->setContentsMargins(px(24), 0, 0, px(8));
+    m_balances->setFixedHeight(px(120));
+    rows->addWidget(m_balancesTitle);
+    rows->addWidget(m_balances);
+    auto* columns = new QHBoxLayout;
+    rows->addLayout(columns, 1);
     columns->setContentsMargins(px(24), 0, 0, 0);
     columns->setSpacing(px(16));
     auto* main = new QVBoxLayout;
@@ -302,9 +310,6 @@ QWidget* RequestDetail::buildMiddle()
     main->setSpacing(px(8));
     for (FactsList* facts : {m_review, m_recent})
         facts->setContentsMargins(0, 0, 0, px(8));
-    m_balances->setFixedHeight(px(120));
-    main->addWidget(m_balancesTitle);
-    main->addWidget(m_balances);
     main->addWidget(m_found);
     main->addWidget(m_bulk, 100);
     main->addWidget(m_review);
@@ -517,7 +522,7 @@ void RequestDetail::tick()
         return;
     const RequestHead& head = m_record->head;
     const std::int64_t now = m_session->serverNowUs();
-    m_number->setText(kindWord(head) + u" · "_s + makerLine(head, now));
+    m_number->setText(makerLine(head, now));
     m_expiry->setText(head.state == RequestState::Pending ? expiryLine(head, now)
                       : head.endedUs > 0                  ? formatter().full(head.endedUs)
                                                           : QString());

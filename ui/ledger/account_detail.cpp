@@ -234,9 +234,8 @@ void AccountDetail::makeTables()
             [this](const QString& by, Qt::SortOrder way) { m_model->setQuery({m_model->query().filter, by, way}); });
     connect(m_table, &RecordTable::currentChanged, this, &AccountDetail::readLegs);
     connect(m_table, &RecordTable::activated, this, [this](const QString& id) {
-        const QVariant payment = m_model->raw(m_model->rowOf(id), m_model->columnOf(u"payment"_s));
-        if (payment.isValid())
-            Q_EMIT recordWanted(u"record"_s, payment.toString());
+        if (const QString link = m_model->raw(m_model->rowOf(id), kLinkCell).toString(); !link.isEmpty())
+            Q_EMIT recordWanted(u"record"_s, link);
     });
     connect(m_table, &RecordTable::emptyActionRequested, this, [this] {
         m_asOf->clear();
@@ -465,10 +464,9 @@ void AccountDetail::showLegs(const Rows& rows)
             others << row.int64(1);
     }
     m_legs->setEntries(lines, tr("posted by %1").arg(rows.front().text(7)));
-    const QVariant payment = m_model->raw(m_model->rowOf(m_entry), m_model->columnOf(u"payment"_s));
-    m_payment = payment.toString();
+    m_payment = m_model->raw(m_model->rowOf(m_entry), kLinkCell).toString();
     m_toPayment->setText(transfers::openLinkText(m_payment));
-    m_toPayment->setVisible(payment.isValid());
+    m_toPayment->setVisible(!m_payment.isEmpty());
     m_other = others.size() == 1 ? others.front() : 0;
     m_toOther->setText(tr("View account %1").arg(m_other));
     m_toOther->setVisible(m_other != 0);

@@ -77,7 +77,8 @@ RecordRow EntrySource::rowOf(const Row& row) const
                     other,
                     moved < 0 ? amount : QVariant(),
                     moved > 0 ? amount : QVariant(),
-                    QVariant::fromValue(Amount{row.int64(8), exponent, currency})};
+                    QVariant::fromValue(Amount{row.int64(8), exponent, currency}),
+                    row.isNull(13) ? row.text(4) : row.text(13)};
     return record;
 }
 

@@ -6,6 +6,7 @@
 namespace tekil::ui::ledger {
 
 QVector<Column> entryColumns();
+inline constexpr int kLinkCell = 8; // after the columns: the record to open, or an empty text
 
 // What the model's filter says here: which account, and the first instant that is not shown; 0: all.
 struct LedgerScope {

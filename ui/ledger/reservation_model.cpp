@@ -68,7 +68,10 @@ void ReservationModel::relabel()
 QString ReservationModel::paymentOf(const QString& recordId) const
 {
     const int row = rowOf(recordId);
-    return row < 0 ? QString() : m_holds.at(row).paymentId;
+    if (row < 0)
+        return {};
+    const Hold& hold = m_holds.at(row);
+    return hold.isRefund ? QString(u"refund/"_s + hold.operationId) : hold.paymentId;
 }
 
 int ReservationModel::rowCount(const QModelIndex& parent) const

@@ -3,6 +3,7 @@
 #include "core/base/sealed_box.h"
 #include "sql_console.h"
 #include "ui/db/list_query.h"
+#include "ui/records/actions/action_words.h"
 #include "ui/records/actions/setup_text.h"
 #include "ui/setup/channel_fields.h"
 #include "ui/shell/act_words.h"
@@ -54,6 +55,16 @@ SetupDialog::SetupDialog(Session* session, SetupAction action, SetupEntry entry,
     lines.removeAll(QString());
     setHeading(title, lines.join(u'\n'));
     body()->addWidget(m_form);
+    if (needsApproval)
+        session->ask(Lane::Inspector, {statement(sql::console::setup::approvers)}, this,
+                     [this, title, lines](const Answer& answer) mutable {
+                         if (answer.failed() || !m_actId.isEmpty())
+                             return;
+                         lines.back() = actions::approversText(
+                             QJsonDocument::fromJson(answer.rows.front().front().text(0).toUtf8()).object());
+                         setHeading(title, lines.join(u'\n'));
+                         grow();
+                     });
     actButton()->setText(needsApproval ? tr("Request approval") : title);
     if (isLimit)
         explainLimit();

@@ -29,7 +29,9 @@ select e.transaction_id::text, e.line, e.posted_us,
                                      rows between unbounded preceding and 1 preceding), 0)))::bigint,
        o.accounts, o.account_id, o.owner_name,
        coalesce((select p.invoice_id from console.payment p where p.operation_id = o.operation_id::uuid),
-                (select t.reference from console.movement_posting t where t.transaction_id = e.transaction_id))
+                (select t.reference from console.movement_posting t where t.transaction_id = e.transaction_id)),
+       case when o.kind = 'reversal' then (
+           select 'refund/' || r.operation_id from console.balance_reservation r where r.operation_id = e.transaction_id and r.holder = 'refund') end
   from page e
   cross join above m
   cross join (select b.* from console.account b where b.account_id = :account_id::bigint offset 0) a

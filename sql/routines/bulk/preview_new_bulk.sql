@@ -5,6 +5,7 @@
 create or replace function tekil.preview_new_bulk(executed boolean, names text[], chosen jsonb) returns tekil.action_look
     language plpgsql stable
     set search_path = pg_catalog
+    set jit = off
 as $$
 declare
     look tekil.action_look;

@@ -7,6 +7,7 @@ create or replace function tekil.resolution_items(ids uuid[], kinds text[], exec
         provider_evidence jsonb, conflict text, item_hash text)
     language sql stable
     set search_path = pg_catalog
+    set jit = off
 as $$
     select s.id, s.payment_id, s.operation, k.kind, a.minor, greatest(a.minor, s.amount_minor - a.minor), s.currency, e.direct,
            case when k.kind in ('resolve_charged', 'resolve_refunded', 'resolve_paid', 'resolve_authorized')

@@ -4,10 +4,13 @@
 create or replace function tekil.indirect_evidence(subject tekil.outcome_subject) returns setof jsonb
     language plpgsql stable
     set search_path = pg_catalog
+    set plan_cache_mode = force_generic_plan
     set enable_seqscan = off
+    set jit = off
 as $$
 declare
     has_similar boolean;
+    absent jsonb;
 begin
     return query select * from tekil.similar_lines(subject);
     has_similar := found;
@@ -17,12 +20,14 @@ begin
       from tekil.settlement_line l join tekil.settlement_file f on f.file_id = l.file_id
      where subject.object = 'payment' and l.payment_id = subject.id and l.kind = 'void' and l.refund_id is null
      order by l.line_id limit 3;
-    return query
     select jsonb_build_object('source', 'absent_from_file', 'supports', 'not_happened', 'key', 'absent', 'file', f.name,
                'page', 'reconciliation', 'recordId', 'file/' || f.file_id)
-      from tekil.settlement_consequence c join tekil.settlement_file f on f.file_id = c.file_id
+      into absent from tekil.settlement_consequence c join tekil.settlement_file f on f.file_id = c.file_id
      where coalesce(c.refund_id, c.payment_id) = subject.id and c.line_id is null and c.state <> 'done' and not has_similar
-       and subject.sent_at >= f.covers_from and subject.sent_at < f.covers_to and tekil.provider_evidence(subject.open_id) is null;
+       and subject.sent_at >= f.covers_from and subject.sent_at < f.covers_to;
+    if found then
+        return query select absent where tekil.provider_evidence(subject.open_id) is null;
+    end if;
     return query
     select jsonb_build_object('source', 'case', 'key', 'case ' || c.case_id, 'caseKind', c.kind, 'page', 'reconciliation',
                'supports', case when c.kind in ('late_decline', 'missing_charge') then 'not_happened' else 'happened' end,

@@ -4,6 +4,9 @@
 create or replace function tekil.outcome_evidence(id uuid) returns jsonb
     language plpgsql stable
     set search_path = pg_catalog
+    set plan_cache_mode = force_generic_plan
+    set enable_seqscan = off
+    set jit = off
 as $$
 declare
     subject tekil.outcome_subject;

@@ -2,9 +2,14 @@
 -- Everything that says the provider has this operation, or a step's payment: its own reports, and settlement lines, including those of
 -- files that await approval. A JSON array of at most 20 lines plus the reports; null if there is none. A voided sale is none.
 create or replace function tekil.provider_evidence(id uuid) returns jsonb
-    language sql stable
+    language plpgsql stable -- keeps its plan between calls, which bulk requests make by the thousand
     set search_path = pg_catalog
+    set plan_cache_mode = force_generic_plan
+    set enable_seqscan = off
+    set jit = off
 as $$
+begin
+    return (
     select jsonb_agg(jsonb_strip_nulls(e.item)
                      order by e.line_id, (e.item ->> 'code') collate "C", (e.item ->> 'providerReference') collate "C")
       from (select 0 as line_id, jsonb_build_object('code', r.code, 'providerReference', r.reference) as item
@@ -28,7 +33,8 @@ as $$
                             select from tekil.settlement_consequence c
                              where c.file_id = l.file_id and c.state = 'pending' and c.line_id = l.line_id and x.unread_column is null))
                from tekil.withdrawal_line l join tekil.settlement_line x using (line_id) join tekil.settlement_file f on f.file_id = l.file_id
-              where l.withdrawal_id = id and not l.is_return order by l.line_id limit 20)) e
+              where l.withdrawal_id = id and not l.is_return order by l.line_id limit 20)) e);
+end
 $$;
 revoke all on function tekil.provider_evidence(uuid) from public;
 grant execute on function tekil.provider_evidence(uuid) to tekil_engine;

@@ -5,7 +5,9 @@
 create or replace function tekil.similar_lines(subject tekil.outcome_subject) returns setof jsonb
     language plpgsql stable
     set search_path = pg_catalog
+    set plan_cache_mode = force_generic_plan
     set enable_seqscan = off
+    set jit = off
 as $$
 declare
     is_undecided constant boolean := subject.status = 'Unknown'

@@ -137,6 +137,22 @@ private Q_SLOTS:
                  R"({"totals": [{"currency": "TRY", "payments": 1, "amountMinor": 300}], "payments": 1})"s);
     }
 
+    void aCompleteFileThatLacksAPaymentContradictsItsCharge()
+    {
+        ActionDesk desk("absent");
+        const std::string id = desk.unknown("u", 500).id.text();
+        const Said unaware = desk.request("ops1", askFor("resolve_charged", id));
+        desk.sql("update tekil.provider set settlement_grace = '0', inquiry_grace = '0'");
+        const std::int64_t now = std::stoll(desk.sql("select (extract(epoch from now()) * 1000000)::bigint"));
+        must(importInto(
+            desk,
+            bankFile({SettlementBooks::lineOf(desk.paid, "CAP-1")}, reconciliation::Interval{now - 3'600'000'000, now}),
+            {.hold = true}));
+        QCOMPARE(evidence(desk, id), "absent_from_file not_happened"s);
+        desk.follow();
+        QCOMPARE(desk.stateOf(unaware), "stale stale"s);
+    }
+
     void outcomesFitTheOpenOperation()
     {
         ActionDesk desk("fitting");

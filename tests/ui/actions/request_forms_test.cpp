@@ -73,6 +73,16 @@ private Q_SLOTS:
         QCOMPARE(opened.value(0), (QVariantList{u"reconciliation"_s, u"case/1"_s}));
     }
 
+    void theApproverSeesTheAccountsDebt()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string request = seed.request("operations1", "reverse_payment", seed.payment("Completed", "1", 900),
+                                                 400);
+        m_console->sql("insert into tekil.debt values (101, 60000)");
+        QVERIFY(marksOf(*approvals(u"finance1"_s, request)->detail()->record())
+                    .contains(Mark{true, u"Account 101 owes 600.00 TRY"_s}));
+    }
+
     void theFormSaysWhenNobodyCanApprove()
     {
         m_console->sql("update tekil.action_limit set value = 1 where measure = 'may_decide_up_to'");

@@ -270,6 +270,8 @@ QString stateSentence(const RequestRecord& record)
             || record.facts.contains(u"endedUs"_s))
             return refusalWords(record.code, record.facts).sentence + u' '
                    + refusalWords(record.code, record.facts).whatToDo;
+        if (record.facts.contains(u"contraryEvidence"_s) && !record.facts.contains(u"restored"_s))
+            return Words::tr("Evidence now contradicts this request. No money was moved.");
         if (record.facts.contains(u"restored"_s))
             return Words::tr(
                 "The database was restored or promoted. Check with the provider before you request it again.");

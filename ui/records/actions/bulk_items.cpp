@@ -83,7 +83,7 @@ QString itemRemark(const QJsonObject& item)
     else if (const QString operation = item[u"operation"_s].toString(); itemState(item) == u"applied")
         parts << ItemText::tr("It is now %1.", "a status")
                      .arg(wordOf(statusFromName(item[u"status"_s].toString()).value_or(Shape::Completed)));
-    else
+    else if (!operation.isEmpty() && operation != u"payment")
         parts << actionKind(item[u"kind"_s].toString()).text({.operation = operation}).name + u'.';
     return (parts + evidenceLines(item)).join(u' ');
 }

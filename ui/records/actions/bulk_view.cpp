@@ -47,12 +47,8 @@ BulkView::BulkView(Session* session)
         Q_EMIT choiceChanged();
     });
     connect(m_table, &RecordTable::currentChanged, this, &BulkView::showRemark);
-    connect(m_table, &RecordTable::activated, this, [this](const QString& id) {
-        const bool isWithdrawal = std::ranges::any_of(std::as_const(m_items), [&id](const QJsonValue& item) {
-            return item[u"paymentId"_s] == id && item[u"object"_s] == u"withdrawal"_s;
-        });
-        Q_EMIT recordWanted(isWithdrawal ? u"transfers"_s : u"payments"_s, isWithdrawal ? u"withdrawal/"_s + id : id);
-    });
+    connect(m_table, &RecordTable::activated, this,
+            [this](const QString& id) { Q_EMIT recordWanted(u"record"_s, id); });
     showItems();
 }
 

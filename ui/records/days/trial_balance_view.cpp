@@ -20,7 +20,7 @@ QVector<Column> balanceColumns()
     const auto money = [](const QString& id, const QString& title, int dropOrder = 0) {
         return Column{.id = id, .title = title, .kind = ColumnKind::Money, .width = 96, .dropOrder = dropOrder};
     };
-    return {{.id = u"account"_s, .title = TrialBalanceView::tr("Account"), .width = 180, .hideable = false},
+    return {{.id = u"account"_s, .title = TrialBalanceView::tr("Account"), .width = 200, .hideable = false},
             money(u"opening"_s, TrialBalanceView::tr("Opening"), 1),
             money(u"debit"_s, TrialBalanceView::tr("Debit")),
             money(u"credit"_s, TrialBalanceView::tr("Credit")),

@@ -15,6 +15,8 @@ QString openLinkText(const QString& link)
 {
     if (link.startsWith(u"withdrawal/"_s))
         return QCoreApplication::translate("RecordLink", "Open withdrawal");
+    if (link.startsWith(u"refund/"_s))
+        return QCoreApplication::translate("RecordLink", "Open refund");
     return link.startsWith(u"transfer/"_s) ? QCoreApplication::translate("RecordLink", "Open transfer")
                                            : QCoreApplication::translate("RecordLink", "Open payment");
 }

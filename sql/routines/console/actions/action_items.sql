@@ -4,6 +4,7 @@
 create function console.action_items(request uuid) returns jsonb
     language sql stable security definer
     set search_path = pg_catalog
+    set jit = off
 as $$
     with asked as (select k.item_kind, r.state = 'pending' as is_pending
                      from tekil.action_request r join tekil.action_kind k on k.kind = r.kind where r.request_id = request),
