@@ -1525,14 +1525,6 @@
         <translation>provizyonda</translation>
     </message>
     <message>
-        <source>Mark invoice %1 as authorized by %2. The hold of %3 can then be captured or canceled.</source>
-        <translation>%1 faturasını %2 tarafından provizyon alındı olarak işaretle. %3 tutarındaki provizyon bundan sonra kapatılabilir veya iptal edilebilir.</translation>
-    </message>
-    <message>
-        <source>Mark invoice %1 as canceled at %2. The payment of %3 is Canceled, and any reservation is released.</source>
-        <translation>%1 faturasını %2 sağlayıcısında iptal edildi olarak işaretle. %3 tutarındaki ödeme iptal edilir ve varsa blokesi kaldırılır.</translation>
-    </message>
-    <message>
         <source>Mark as not captured</source>
         <translation>Kapatılmadı olarak işaretle</translation>
     </message>
@@ -1565,11 +1557,6 @@
         <translation>tahsil edilmedi</translation>
     </message>
     <message>
-        <source>Mark %1 as %2 by %3, %4 in total.</source>
-        <comment>a number of payments, an outcome, providers, amounts</comment>
-        <translation>%3 sağlayıcısındaki %1 “%2” olarak işaretlenir, toplam %4.</translation>
-    </message>
-    <message>
         <source>marking %1 as %2</source>
         <comment>a number of payments, an outcome</comment>
         <translation>%1 için “%2” işareti</translation>
@@ -1595,6 +1582,21 @@
         <source>not executed</source>
         <comment>an outcome</comment>
         <translation>gerçekleşmedi</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as authorized by %2. The hold of %3 can then be captured or canceled.</source>
+        <comment>an effect</comment>
+        <translation>%1 faturası için %2 provizyon vermiş sayılacak. %3 tutarındaki provizyon bundan sonra kapatılabilir veya iptal edilebilir.</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as canceled at %2. The payment of %3 is Canceled, and any reservation is released.</source>
+        <comment>an effect</comment>
+        <translation>%1 faturası %2 tarafından iptal edilmiş sayılacak. %3 tutarındaki ödeme iptal edilecek, bloke varsa kaldırılacak.</translation>
+    </message>
+    <message>
+        <source>Mark %1 as %2 by %3, %4 in total.</source>
+        <comment>a number of payments, an outcome, providers, totals</comment>
+        <translation>%3 sağlayıcısındaki %1 “%2” sayılacak; toplam %4.</translation>
     </message>
 </context>
 <context>
@@ -2229,6 +2231,10 @@
     <message>
         <source>Account %1 owes %2</source>
         <translation>%1 numaralı hesabın borcu: %2</translation>
+    </message>
+    <message>
+        <source>Evidence now contradicts this request. No money was moved.</source>
+        <translation>Kanıtlar artık bu taleple çelişiyor. Para hareketi olmadı.</translation>
     </message>
 </context>
 <context>
@@ -10420,6 +10426,10 @@
     <message>
         <source>Open payment</source>
         <translation>Ödemeyi aç</translation>
+    </message>
+    <message>
+        <source>Open refund</source>
+        <translation>İadeyi aç</translation>
     </message>
 </context>
 <context>

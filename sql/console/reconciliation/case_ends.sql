@@ -9,9 +9,10 @@ select w.act, w.object_id, console.preview_action(w.act, w.object_id, null, '{}'
          from unnest(c.ends_by) with ordinality e (act, place)
        union all
        select v.act, c.operation_id::text, v.place
-         from (values ('resolve_charged', 'Unknown', 10), ('resolve_not_charged', 'Unknown', 11),
+         from (values ('resolve_charged', 'Unknown', 10), ('resolve_authorized', 'Unknown', 10), ('resolve_not_charged', 'Unknown', 11),
                       ('reverse_payment', 'Completed', 12)) v (act, status, place)
-        where v.status = c.payment_status and (v.act <> 'reverse_payment' or c.kind = 'late_decline')
+        where v.status = c.payment_status and case v.act when 'reverse_payment' then c.kind = 'late_decline'
+                                                         else v.act = any (console.fitting_outcomes(c.operation_id)) end
        union all
        select v.act, u.refund_id::text, v.place
          from console.unknown_refund u, (values ('resolve_refunded', 13), ('resolve_not_refunded', 14)) v (act, place)

@@ -82,7 +82,7 @@ ActionText resolveAuthorized(const ActionFacts& f)
     return paymentResolution(
         f, f.operation == u"cancellation"_s ? Text::tr("Mark as still authorized") : Text::tr("Mark as authorized"),
         Text::tr("authorized", "an outcome"),
-        Text::tr("Mark invoice %1 as authorized by %2. The hold of %3 can then be captured or canceled.")
+        Text::tr("Mark invoice %1 as authorized by %2. The hold of %3 can then be captured or canceled.", "an effect")
             .arg(f.invoice, f.provider, f.money));
 }
 
@@ -93,7 +93,8 @@ QString notChargedEffect(const ActionFacts& f)
             .arg(f.invoice, f.provider, f.money);
     if (f.becomes == u"Canceled"_s)
         return Text::tr(
-                   "Mark invoice %1 as canceled at %2. The payment of %3 is Canceled, and any reservation is released.")
+                   "Mark invoice %1 as canceled at %2. The payment of %3 is Canceled, and any reservation is released.",
+                   "an effect")
             .arg(f.invoice, f.provider, f.money);
     return Text::tr("Mark invoice %1 as not charged by %2. The payment of %3 fails, and any reservation on "
                     "account %4 is released.")
@@ -117,7 +118,7 @@ ActionText bulkResolution(const ActionFacts& f, const QString& name, const QStri
 {
     return {
         .name = name,
-        .effect = Text::tr("Mark %1 as %2 by %3, %4 in total.", "a number of payments, an outcome, providers, amounts")
+        .effect = Text::tr("Mark %1 as %2 by %3, %4 in total.", "a number of payments, an outcome, providers, totals")
                       .arg(f.object, outcome, f.provider, f.money),
         .summary = Text::tr("marking %1 as %2", "a number of payments, an outcome").arg(f.object, outcome),
         .formTitle = name,
