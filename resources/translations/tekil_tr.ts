@@ -7517,9 +7517,6 @@
         <source>%1 in total</source>
         <translation>toplam %1</translation>
     </message>
-</context>
-<context>
-    <name>OverviewPage</name>
     <message>
         <source>responding · %1</source>
         <translation>yanıt veriyor · %1</translation>
@@ -13421,11 +13418,6 @@
         <translation>422 Uyuşmazlık</translation>
     </message>
     <message>
-        <source>Request</source>
-        <comment>of a merchant</comment>
-        <translation>Talep</translation>
-    </message>
-    <message>
         <source>takeover</source>
         <translation>devralma</translation>
     </message>
@@ -13446,10 +13438,6 @@
         <translation>provizyon</translation>
     </message>
     <message>
-        <source>capture or cancel</source>
-        <translation>tahsil veya iptal</translation>
-    </message>
-    <message>
         <source>declined or expired</source>
         <translation>reddedildi veya süresi doldu</translation>
     </message>
@@ -13460,6 +13448,16 @@
     <message>
         <source>Also: %1</source>
         <translation>Ayrıca: %1</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <comment>an API request</comment>
+        <translation>İstek</translation>
+    </message>
+    <message>
+        <source>capture or cancel</source>
+        <comment>a hold</comment>
+        <translation>kapama veya iptal</translation>
     </message>
 </context>
 <context>

@@ -8,6 +8,7 @@
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
+#include <QCoreApplication>
 #include <QScrollArea>
 
 namespace tekil::ui::overview {
@@ -18,18 +19,22 @@ namespace {
 
 constexpr std::int64_t kChargedEveryUs = 10'000'000;
 
+struct Text {
+    Q_DECLARE_TR_FUNCTIONS(Overview)
+};
+
 StatusRow rowOf(const ProviderHealth& provider)
 {
     if (provider.health == u"responding")
-        return {provider.name, OverviewPage::tr("responding · %1").arg(formatter().duration(provider.usualMs * 1'000))};
+        return {provider.name, Text::tr("responding · %1").arg(formatter().duration(provider.usualMs * 1'000))};
     if (provider.health == u"idle")
-        return {provider.name, OverviewPage::tr("no calls yet")};
+        return {provider.name, Text::tr("no calls yet")};
     if (provider.health == u"disabled")
-        return {provider.name, OverviewPage::tr("disabled", "a provider")};
+        return {provider.name, Text::tr("disabled", "a provider")};
     return {provider.name,
-            provider.health == u"unauthorized"   ? OverviewPage::tr("rejects authentication")
-            : provider.health == u"rate_limited" ? OverviewPage::tr("limiting requests")
-                                                 : OverviewPage::tr("not responding"),
+            provider.health == u"unauthorized"   ? Text::tr("rejects authentication")
+            : provider.health == u"rate_limited" ? Text::tr("limiting requests")
+                                                 : Text::tr("not responding"),
             Shape::Warning};
 }
 

@@ -529,6 +529,8 @@ void MainWindow::showBadges()
             if (auto* title = entry.pages.size() > 1 ? entry.pages.at(i)->findChild<PageTitle*>() : nullptr)
                 title->showTabs(entry.pages, i, !entry.item.isUnderMore);
         }
+        if (entry.item.id == u"unknown" && m_pulse->facts()) // it follows payments, which hidden pages do not
+            waiting = m_pulse->facts()->unknown;
         m_rail->setBadge(entry.item.id,
                          entry.item.isUnderMore ? 0 : static_cast<int>(std::min<std::int64_t>(waiting, 99'999)));
     }
@@ -550,6 +552,7 @@ void MainWindow::showStanding()
     // Of other engines nothing is known while the database is not heard.
     m_engineBand->showNotice(engineNotice(
         own ? &*own : nullptr, connection ? std::optional<PulseFacts>() : m_pulse->facts(), m_session->serverNowUs()));
+    showBadges();
     showStatus();
 }
 

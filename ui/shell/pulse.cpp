@@ -25,7 +25,8 @@ void Pulse::ask()
     if (m_isAsking || m_session->isMinimized() || !m_session->state().reads())
         return;
     m_isAsking = true;
-    m_session->ask(Lane::Inspector, kept({statement(sql::console::overview::now)}), this,
+    m_session->ask(Lane::Inspector,
+                   kept({statement(sql::console::overview::now), statement(sql::console::overview::unknown)}), this,
                    [this](const Answer& answer) { take(answer); });
 }
 
@@ -35,8 +36,11 @@ void Pulse::take(const Answer& answer)
     if (answer.failed())
         return; // the connection's state says what there is to say; the next beat asks again
     const Row& now = answer.rows.front().front();
-    m_facts = PulseFacts{
-        .running = now.int64(5), .draining = now.int64(6), .lastBeatUs = now.int64Or(7, 0), .recovering = now.int64(4)};
+    m_facts = PulseFacts{.running = now.int64(5),
+                         .draining = now.int64(6),
+                         .lastBeatUs = now.int64Or(7, 0),
+                         .recovering = now.int64(4),
+                         .unknown = answer.rows.at(1).front().int64(0)};
     Q_EMIT changed();
 }
 

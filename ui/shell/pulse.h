@@ -13,6 +13,7 @@ struct PulseFacts {
     std::int64_t running = 0, draining = 0; // engines with a sign of life
     std::int64_t lastBeatUs = 0;            // of any engine, by the server's clock; 0: none was ever started
     std::int64_t recovering = 0;            // payments that an engine left behind and that have not ended yet
+    std::int64_t unknown = 0;               // payments
 };
 
 class Pulse : public QObject {

@@ -46,7 +46,7 @@ QString nodeWord(const QString& name)
     if (name == u"duplicate")
         return FlowDiagram::tr("409 In progress");
     return name == u"mismatch" ? FlowDiagram::tr("422 Mismatch")
-           : name == u"New"    ? FlowDiagram::tr("Request", "of a merchant")
+           : name == u"New"    ? FlowDiagram::tr("Request", "an API request")
                                : FlowDiagram::tr("takeover");
 }
 
@@ -273,7 +273,7 @@ QVector<FlowDiagram::Arrow> FlowDiagram::arrows() const
     x += px(32);
     all << Arrow{{authorized, processing},
                  {{x, hold.bottom()}, {x, open.top() - 1}},
-                 tr("capture or cancel"),
+                 tr("capture or cancel", "a hold"),
                  above(x + px(2), unknown.center().x() + px(50), y)};
     across(awaiting, authorized, page.center().y());
     x = done.left() + px(24);
