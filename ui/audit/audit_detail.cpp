@@ -14,7 +14,6 @@
 #include <QGridLayout>
 #include <QGuiApplication>
 #include <QRegularExpression>
-#include <QScrollArea>
 
 namespace tekil::ui::audit {
 
@@ -63,25 +62,15 @@ Label* wrappingLabel(QString text, QFont::Weight weight, Ink ink)
 
 } // namespace
 
-AuditDetail::AuditDetail(Session* session)
-    : RecordInspector(session), m_head(new RecordHead), m_grid(new QGridLayout), m_actions(new ActionBar)
+AuditDetail::AuditDetail(Session* session) : RecordInspector(session), m_grid(new QGridLayout(new QWidget))
 {
-    auto* content = new QWidget;
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(px(16), px(12), px(16), px(16));
-    column->addLayout(m_grid);
-    column->addStretch(1);
+    arrange(stacked({m_grid->parentWidget()}),
+            {u"request"_s, u"payment"_s, u"person"_s, u"object"_s, u"raw"_s, u"copy"_s});
+    m_grid->setContentsMargins(0, 0, 0, 0);
     m_grid->setHorizontalSpacing(px(12));
     m_grid->setVerticalSpacing(px(6));
     for (int i = 0; i < 3; ++i)
         m_grid->setColumnStretch(i, 1);
-    body()->addWidget(m_head);
-    body()->addWidget(scrolled(content), 1);
-    body()->addWidget(m_actions);
-    for (const QString& action : {u"request"_s, u"payment"_s, u"person"_s, u"object"_s, u"raw"_s, u"copy"_s})
-        m_actions->add(action, {});
-    connect(m_head, &RecordHead::closeRequested, this, &DetailView::closeRequested);
-    connect(m_actions, &ActionBar::triggered, this, &AuditDetail::act);
     AuditDetail::retranslate();
 }
 
@@ -153,16 +142,16 @@ void AuditDetail::showEntry(const Row& entry)
     }
     m_lines = 0;
     const bool isSealed = !entry.isNull(Number);
-    m_head->setFace({isSealed ? StateWord{Shape::Completed, tr("Sealed"), {}}
+    head()->setFace({isSealed ? StateWord{Shape::Completed, tr("Sealed"), {}}
                               : StateWord{Shape::Processing, tr("Not sealed yet"), {}},
                      isSealed ? tr("entry %1").arg(entry.int64(Number)) : QString(),
                      auditSentence(entry),
                      formatter().full(entry.int64(AtUs)),
                      {}});
     const QString kind = entry.text(ActorKind);
-    m_actions->setOffered(u"request"_s, !requestOf(entry).isEmpty());
-    m_actions->button(u"payment"_s)->setText(transfers::openLinkText(paymentOf(entry)));
-    m_actions->setOffered(u"payment"_s, !paymentOf(entry).isEmpty());
+    acts()->setOffered(u"request"_s, !requestOf(entry).isEmpty());
+    acts()->button(u"payment"_s)->setText(transfers::openLinkText(paymentOf(entry)));
+    acts()->setOffered(u"payment"_s, !paymentOf(entry).isEmpty());
     if (m_showsRaw || kind != u"engine"_s)
         addLine(tr("Person"), {entry.text(Actor)});
     addLine(tr("Source"), {kind == u"person"_s   ? tr("Operator")
@@ -207,12 +196,11 @@ void AuditDetail::showEntry(const Row& entry)
 
 void AuditDetail::retranslate()
 {
-    m_actions->button(u"request"_s)->setText(tr("Open request"));
-    m_actions->button(u"payment"_s)->setText(tr("Open payment"));
-    m_actions->button(u"raw"_s)->setText(m_showsRaw ? tr("Hide raw fields") : tr("Show raw fields"));
-    m_actions->button(u"person"_s)->setText(tr("Same person"));
-    m_actions->button(u"object"_s)->setText(tr("Same object"));
-    m_actions->button(u"copy"_s)->setText(tr("Copy details"));
+    acts()->button(u"request"_s)->setText(tr("Open request"));
+    acts()->button(u"raw"_s)->setText(m_showsRaw ? tr("Hide raw fields") : tr("Show raw fields"));
+    acts()->button(u"person"_s)->setText(tr("Same person"));
+    acts()->button(u"object"_s)->setText(tr("Same object"));
+    acts()->button(u"copy"_s)->setText(tr("Copy details"));
     if (m_entry)
         showEntry(*m_entry);
     else

@@ -3,7 +3,6 @@
 #include "ui/audit/audit_detail.h"
 #include "ui/audit/audit_dialogs.h"
 #include "ui/audit/audit_source.h"
-#include "ui/widgets/text/format.h"
 
 namespace tekil::ui::audit {
 
@@ -34,11 +33,6 @@ EmptyText AuditPage::emptyText() const
     if (filter().isEmpty())
         return {EmptyText::Kind::NothingYet, tr("The audit log is empty."), {}, {}};
     return {EmptyText::Kind::NothingMatches, tr("No audit entries match this filter."), {}, tr("Clear filter")};
-}
-
-QString AuditPage::countText(std::int64_t count, bool isExact) const
-{
-    return (isExact ? tr("Entries: %1") : tr("Entries: more than %1")).arg(formatter().count(count));
 }
 
 void AuditPage::refreshRows()

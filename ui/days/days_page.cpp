@@ -3,7 +3,6 @@
 #include "sql_console.h"
 #include "ui/days/day_tables.h"
 #include "ui/db/short_list_source.h"
-#include "ui/widgets/text/format.h"
 
 namespace tekil::ui::days {
 
@@ -41,11 +40,6 @@ void DaysPage::selectLastEndedDay()
 EmptyText DaysPage::emptyText() const
 {
     return {EmptyText::Kind::NothingYet, tr("No days to show."), tr("Check the database server's clock."), {}};
-}
-
-QString DaysPage::countText(std::int64_t count, bool /*isExact*/) const
-{
-    return tr("Days: %1").arg(formatter().count(count));
 }
 
 QString DaysPage::subtitle() const

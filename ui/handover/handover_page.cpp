@@ -4,7 +4,6 @@
 #include "ui/exports/table_export.h"
 #include "ui/handover/handover_source.h"
 #include "ui/records/recovery/work_dialogs.h"
-#include "ui/widgets/text/format.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -121,11 +120,6 @@ EmptyText HandoverPage::emptyText() const
             EmptyText::Kind::AllDone, tr("Nothing is waiting."), tr("The next shift starts with no open work."), {}};
     return {
         EmptyText::Kind::NothingMatches, tr("Nothing in this period."), tr("Choose an earlier time to see more."), {}};
-}
-
-QString HandoverPage::countText(std::int64_t count, bool isExact) const
-{
-    return (isExact ? tr("Items: %1") : tr("Items: %1 or more")).arg(formatter().count(count));
 }
 
 void HandoverPage::retranslate()

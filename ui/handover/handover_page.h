@@ -22,7 +22,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t count, bool isExact) const override;
     void retranslate() override;
     void requery() override;
     void refreshRows() override;

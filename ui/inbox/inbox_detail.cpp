@@ -5,33 +5,19 @@
 #include "ui/records/operation/link_list.h"
 #include "ui/records/recovery/work_text.h"
 
-#include <QScrollArea>
 #include <QStackedLayout>
-#include <QVBoxLayout>
 
 namespace tekil::ui::inbox {
 
 using namespace Qt::Literals::StringLiterals;
 
 ItemPanel::ItemPanel(Session* session)
-    : RecordInspector(session), m_head(new RecordHead), m_advice(new Label({}, Face::Body)), m_facts(new FactsList),
-      m_links(new LinkList), m_notes(new payments::NotesBlock), m_acts(new ActionBar)
+    : RecordInspector(session), m_advice(new Label({}, Face::Body)), m_facts(new FactsList), m_links(new LinkList),
+      m_notes(new payments::NotesBlock)
 {
-    auto* content = new QWidget;
-    auto* rows = new QVBoxLayout(content);
-    rows->setContentsMargins(px(16), px(12), px(16), px(16));
-    rows->setSpacing(px(12));
-    m_advice->setWordWrap(true);
-    for (QWidget* block : std::initializer_list<QWidget*>{m_advice, m_facts, m_links, m_notes})
-        rows->addWidget(block);
-    rows->addStretch(1);
-    m_acts->add(u"open"_s, {});
-    body()->addWidget(m_head);
-    body()->addWidget(scrolled(content), 1);
-    body()->addWidget(m_acts);
-    connect(m_head, &RecordHead::closeRequested, this, &DetailView::closeRequested);
+    arrange(stacked({m_advice, m_facts, m_links, m_notes}), {u"open"_s});
     connect(m_links, &LinkList::recordWanted, this, &DetailView::recordWanted);
-    connect(m_acts, &ActionBar::triggered, this, [this] {
+    connect(acts(), &ActionBar::triggered, this, [this] {
         const RelatedRecord place = placeOfKind(recordId().section(u'/', 0, 0), recordId().section(u'/', 1));
         Q_EMIT recordWanted(place.page, place.record);
     });
@@ -64,7 +50,7 @@ void ItemPanel::retranslate()
     std::optional<Amount> amount;
     if (m_item[u"amount_minor"].isDouble() && m_item[u"exponent"].isDouble())
         amount = Amount{m_item[u"amount_minor"].toInteger(), m_item[u"exponent"].toInt(), text(u"currency")};
-    m_head->setFace(
+    head()->setFace(
         {{Shape::Waiting, recovery::itemKindText(text(u"kind")), {}}, {}, recovery::itemCauseText(m_item), {}, amount});
     m_advice->setText(recovery::itemAdvice(m_item));
     const std::int64_t deadlineUs = details[u"deadline_us"].toInteger();
@@ -82,7 +68,7 @@ void ItemPanel::retranslate()
         links << RelatedRecord{operationTitle({}, text(u"reference")), u"record"_s, text(u"payment_id")};
     m_links->setLinks(links);
     m_notes->setNotes(m_shownNotes);
-    m_acts->button(u"open"_s)->setText(tr("Open item"));
+    acts()->button(u"open"_s)->setText(tr("Open item"));
     showBody();
 }
 

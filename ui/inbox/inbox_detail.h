@@ -1,7 +1,6 @@
 // The panel beside the inbox: the record of an operation, or the summary of an item that is worked on another page.
 #pragma once
 
-#include "ui/lists/record_head.h"
 #include "ui/lists/record_inspector.h"
 #include "ui/records/payments/notes_block.h"
 #include "ui/records/payments/payment_inspector.h"
@@ -27,12 +26,10 @@ private:
 
     QJsonObject m_item;
     QVector<payments::DeskNote> m_shownNotes;
-    RecordHead* m_head;
     Label* m_advice;
     FactsList* m_facts;
     LinkList* m_links;
     payments::NotesBlock* m_notes;
-    ActionBar* m_acts;
 };
 
 class InboxDetail : public DetailView {

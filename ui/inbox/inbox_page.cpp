@@ -139,10 +139,12 @@ void InboxPage::showAges()
 {
     const QStringList words{tr("Under 5 min"), tr("5 to 30 min"), tr("30 min to 2 h"), tr("2 to 24 h"),
                             tr("Over 24 h")};
-    const auto count = [this](const Sums& sums) { return m_summary.isRead ? static_cast<int>(sums.items) : -1; };
-    m_ages->setWord(u"all"_s, tr("All"), count(m_summary.all));
+    const auto counted = [this](const QString& word, const Sums& sums) {
+        return m_summary.isRead ? u"%1 (%2)"_s.arg(word, formatter().count(sums.items)) : word;
+    };
+    m_ages->setWord(u"all"_s, counted(tr("All"), m_summary.all));
     for (int age = 0; age < kAges; ++age)
-        m_ages->setWord(QString::number(age), words.at(age), count(m_summary.ages.at(static_cast<std::size_t>(age))));
+        m_ages->setWord(QString::number(age), counted(words.at(age), m_summary.ages.at(static_cast<std::size_t>(age))));
     m_ages->setAccessibleName(tr("Age"));
 }
 
@@ -424,12 +426,6 @@ void InboxPage::showTally(Work work, const Tally& tally, bool isQueued)
 {
     showResult(tally.refused.isEmpty() && !isQueued ? MessageBand::Kind::Quiet : MessageBand::Kind::Warning,
                tallySentence(work, tally, isQueued ? session()->serverNowUs() : 0), tallyRefusals(tally));
-}
-
-QString InboxPage::countText(std::int64_t count, bool isExact) const
-{
-    return isExact ? tr("%n items in total", nullptr, static_cast<int>(count))
-                   : tr("%1 or more items").arg(formatter().count(count));
 }
 
 void InboxPage::retranslate()

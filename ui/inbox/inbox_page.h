@@ -37,7 +37,6 @@ private:
     };
 
     EmptyText emptyText() const override;
-    QString countText(std::int64_t count, bool isExact) const override;
     QString subtitle() const override;
     void retranslate() override;
     void requery() override;

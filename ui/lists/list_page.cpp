@@ -393,6 +393,11 @@ QStringList ListPage::statusParts() const
     return parts;
 }
 
+QString ListPage::countText(std::int64_t count, bool isExact) const
+{
+    return (isExact ? tr("%1: %2", "a list, its rows") : tr("%1: %2 or more")).arg(word(), formatter().count(count));
+}
+
 void ListPage::updateState()
 {
     m_header.subtitle->setText(staleText().isEmpty() ? subtitle() : staleText());

@@ -77,7 +77,7 @@ protected:
     void start();
 
     virtual EmptyText emptyText() const = 0;
-    virtual QString countText(std::int64_t count, bool isExact) const = 0; // for the status line
+    virtual QString countText(std::int64_t count, bool isExact) const; // for the status line
     virtual QString subtitle() const { return {}; }
     virtual QString matchText() const { return {}; } // at the end of the filter field
     virtual void retranslate() {}

@@ -1,6 +1,7 @@
 #include "ui/lists/record_inspector.h"
 
 #include "ui/db/problem.h"
+#include "ui/shell/act_words.h"
 
 #include <QEvent>
 
@@ -34,6 +35,15 @@ void RecordInspector::refresh()
         if (const Problem problem = problemOf(*answer.error); answer.error->code != ErrorCode::DatabaseUnavailable)
             showNotice(problem.what, problem.whatToDo + u' ' + problem.code);
     });
+}
+
+QString RecordInspector::obstacle(bool hasRequest) const
+{
+    const QString role = whyNot(m_session->facts().role, QStringLiteral("operations"));
+    return !role.isEmpty()               ? role
+           : !m_session->state().reads() ? tr("Not connected. Actions are unavailable.")
+           : hasRequest                  ? tr("A request is already pending approval.")
+                                         : QString();
 }
 
 void RecordInspector::changeEvent(QEvent* event)

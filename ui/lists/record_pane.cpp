@@ -30,6 +30,49 @@ RecordPane::RecordPane(QWidget* parent)
     m_body->hide();
 }
 
+void RecordPane::arrange(QWidget* content, const QStringList& actions)
+{
+    m_column->addWidget(m_head = new RecordHead);
+    m_column->addWidget(m_pending = new MessageBand(MessageBand::Kind::Pending));
+    m_column->addWidget(content, 1);
+    m_column->addWidget(m_acts = new ActionBar);
+    m_toRequest = m_pending->addButton({}, Button::Weight::Quiet);
+    m_pending->hide();
+    m_acts->setHidden(actions.isEmpty());
+    for (const QString& action : actions)
+        m_acts->add(action, {});
+    connect(m_head, &RecordHead::closeRequested, this, &DetailView::closeRequested);
+    connect(m_acts, &ActionBar::triggered, this, &RecordPane::act);
+    connect(m_toRequest, &Button::clicked, this,
+            [this] { Q_EMIT recordWanted(QStringLiteral("approvals"), m_requestId); });
+}
+
+QWidget* RecordPane::stacked(std::initializer_list<QWidget*> blocks)
+{
+    auto* content = new QWidget;
+    auto* rows = new QVBoxLayout(content);
+    rows->setContentsMargins(px(16), px(12), px(16), px(16));
+    rows->setSpacing(px(12));
+    for (QWidget* block : blocks) {
+        if (auto* label = qobject_cast<Label*>(block)) {
+            label->setWordWrap(true);
+            label->setSelectable();
+        }
+        rows->addWidget(block);
+    }
+    rows->addStretch(1);
+    return scrolled(content);
+}
+
+void RecordPane::showPending(const QString& sentence, const QString& detail, const QString& requestId)
+{
+    m_requestId = requestId;
+    m_toRequest->setText(tr("Show request"));
+    m_toRequest->setHidden(requestId.isEmpty());
+    m_pending->setText(sentence, detail);
+    m_pending->setHidden(sentence.isEmpty());
+}
+
 void RecordPane::showNotice(const QString& what, const QString& wayOut)
 {
     m_what->setText(what);

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "ui/lists/detail_view.h"
-#include "ui/widgets/inputs/controls.h"
-
-#include <QWidget>
+#include "ui/lists/record_head.h"
+#include "ui/widgets/inputs/action_bar.h"
+#include "ui/widgets/panels/message_band.h"
 
 class QScrollArea;
 class QVBoxLayout;
@@ -17,8 +17,18 @@ public:
     explicit RecordPane(QWidget* parent = nullptr);
     // Scrolls up and down, in the pane's own colours.
     static QScrollArea* scrolled(QWidget* content);
+    ActionBar* acts() const { return m_acts; }
+    MessageBand* pendingBand() const { return m_pending; }
 
 protected:
+    // The usual body: a head, a band for a pending request, `content`, and a button for each of `actions`.
+    void arrange(QWidget* content, const QStringList& actions = {});
+    static QWidget* stacked(std::initializer_list<QWidget*> blocks); // scrolls; its labels wrap and can be selected
+    RecordHead* head() const { return m_head; }
+    // An empty sentence hides the band.
+    void showPending(const QString& sentence, const QString& detail = {}, const QString& requestId = {});
+    virtual void act(const QString& /*action*/) {}
+
     QVBoxLayout* body() const { return m_column; }
     void showNotice(const QString& what, const QString& wayOut);
     void showBody();
@@ -28,6 +38,11 @@ private:
     QWidget *m_body, *m_notice;
     QVBoxLayout* m_column;
     Label *m_what, *m_wayOut;
+    RecordHead* m_head = nullptr;
+    MessageBand* m_pending = nullptr;
+    Button* m_toRequest = nullptr;
+    ActionBar* m_acts = nullptr;
+    QString m_requestId;
 };
 
 } // namespace tekil::ui

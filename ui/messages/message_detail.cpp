@@ -2,17 +2,13 @@
 
 #include "sql_console.h"
 #include "ui/db/list_query.h"
-#include "ui/lists/record_head.h"
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/transfers/record_link.h"
-#include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/panels/facts_list.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/moment.h"
 
-#include <QBoxLayout>
 #include <QPlainTextEdit>
-#include <QScrollArea>
 #include <QUuid>
 
 namespace tekil::ui::messages {
@@ -58,36 +54,20 @@ QString explanationOf(const Message& message)
 } // namespace
 
 MessageDetail::MessageDetail(Session* session)
-    : RecordInspector(session), m_head(new RecordHead), m_explanation(new Label({}, Face::Body)),
+    : RecordInspector(session), m_explanation(new Label({}, Face::Body)),
       m_errorTitle(new Label({}, Face::Body, QFont::Bold)), m_error(new Label({}, Face::Second)),
       m_payloadTitle(new Label({}, Face::Body, QFont::Bold)),
       m_payloadNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_facts(new FactsList),
-      m_payload(actions::linesField(10)), m_actions(new ActionBar)
+      m_payload(actions::linesField(10))
 {
     m_payload->setReadOnly(true);
     m_payload->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_payload->setFont(faceFont(Face::Mono));
     m_payload->setWordWrapMode(QTextOption::WrapAnywhere);
-    m_error->setSelectable();
     m_error->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // a long word must not widen the pane
-    for (Label* label : {m_explanation, m_error, m_payloadNote})
-        label->setWordWrap(true);
-
-    auto* content = new QWidget;
-    auto* rows = new QVBoxLayout(content);
-    rows->setContentsMargins(px(16), px(12), px(16), px(16));
-    rows->setSpacing(px(8));
-    for (QWidget* part : std::initializer_list<QWidget*>{m_explanation, m_facts, m_errorTitle, m_error, m_payloadTitle,
-                                                         m_payloadNote, m_payload})
-        rows->addWidget(part);
-    rows->addStretch(1);
-    body()->addWidget(m_head);
-    body()->addWidget(scrolled(content), 1);
-    body()->addWidget(m_actions);
-    m_actions->add(u"payment"_s, {});
-
-    connect(m_head, &RecordHead::closeRequested, this, &MessageDetail::closeRequested);
-    connect(m_actions, &ActionBar::triggered, this, [this] {
+    arrange(stacked({m_explanation, m_facts, m_errorTitle, m_error, m_payloadTitle, m_payloadNote, m_payload}),
+            {u"payment"_s});
+    connect(acts(), &ActionBar::triggered, this, [this] {
         if (m_record)
             Q_EMIT recordWanted(u"record"_s, ownerLink(m_record->message));
     });
@@ -131,7 +111,7 @@ void MessageDetail::showRecord(const Record& record)
 {
     const Message& message = record.message;
     const StateWord state = m_isGone ? StateWord{Shape::NotCurrent, tr("No longer listed"), {}} : stateOf(message);
-    m_head->setFace({state, stageText(message.stage),
+    head()->setFace({state, stageText(message.stage),
                      message.type.isEmpty() ? tr("Unrecognized message") : message.type,
                      message.messageId().simplified(), std::nullopt});
     m_explanation->setText(m_isGone ? tr("This message has been delivered or discarded.") : explanationOf(message));
@@ -140,9 +120,9 @@ void MessageDetail::showRecord(const Record& record)
         label->setVisible(!message.lastError.isEmpty());
     showFacts(record);
     showPayload(record);
-    m_actions->button(u"payment"_s)->setText(transfers::openLinkText(ownerLink(message)));
-    m_actions->setAllowed(u"payment"_s, !message.merchant.isEmpty());
-    m_actions->setReason(message.merchant.isEmpty() ? tr("This message belongs to no known payment.") : QString());
+    acts()->button(u"payment"_s)->setText(transfers::openLinkText(ownerLink(message)));
+    acts()->setAllowed(u"payment"_s, !message.merchant.isEmpty());
+    acts()->setReason(message.merchant.isEmpty() ? tr("This message belongs to no known payment.") : QString());
     showBody();
 }
 
@@ -188,7 +168,6 @@ void MessageDetail::retranslate()
     m_errorTitle->setText(tr("Last error"));
     m_payloadTitle->setText(tr("Payload"));
     m_payload->setAccessibleName(tr("Payload"));
-    m_actions->button(u"payment"_s)->setText(tr("Open payment"));
     if (m_record)
         showRecord(*m_record);
     else if (m_isGone)

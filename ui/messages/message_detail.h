@@ -7,9 +7,7 @@
 class QPlainTextEdit;
 
 namespace tekil::ui {
-class ActionBar;
 class FactsList;
-class RecordHead;
 } // namespace tekil::ui
 
 namespace tekil::ui::messages {
@@ -20,7 +18,6 @@ public:
     explicit MessageDetail(Session* session);
 
     QPlainTextEdit* payload() const { return m_payload; }
-    ActionBar* acts() const { return m_actions; }
 
 private:
     struct Record {
@@ -42,11 +39,9 @@ private:
 
     std::optional<Record> m_record; // the last one read, which may have been delivered since
     bool m_isGone = false;
-    RecordHead* m_head;
     Label *m_explanation, *m_errorTitle, *m_error, *m_payloadTitle, *m_payloadNote;
     FactsList* m_facts;
     QPlainTextEdit* m_payload;
-    ActionBar* m_actions;
 };
 
 } // namespace tekil::ui::messages

@@ -3,11 +3,8 @@
 #include "sql_console.h"
 #include "ui/records/actions/setup_text.h"
 #include "ui/setup/setup_dialog.h"
-#include "ui/widgets/text/format.h"
 
-#include <QBoxLayout>
 #include <QJsonArray>
-#include <QScrollArea>
 
 namespace tekil::ui::setup {
 
@@ -78,21 +75,9 @@ ListSpec specOf(Session* session, const SetupNoun& noun)
 } // namespace
 
 SetupDetail::SetupDetail(Session* session, QString noun)
-    : RecordInspector(session), m_noun(std::move(noun)), m_head(new RecordHead), m_facts(new FactsList),
-      m_request(new Button({}))
+    : RecordInspector(session), m_noun(std::move(noun)), m_facts(new FactsList)
 {
-    body()->addWidget(m_head);
-    auto* content = new QWidget;
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(px(16), px(12), px(16), px(12));
-    column->setSpacing(px(12));
-    column->addWidget(m_request, 0, Qt::AlignLeft);
-    column->addWidget(m_facts);
-    column->addStretch(1);
-    body()->addWidget(scrolled(content), 1);
-    connect(m_head, &RecordHead::closeRequested, this, &DetailView::closeRequested);
-    connect(m_request, &Button::clicked, this,
-            [this] { Q_EMIT recordWanted(u"approvals"_s, m_entry.value_or(SetupEntry()).requestId); });
+    arrange(stacked({m_facts}));
     SetupDetail::retranslate();
 }
 
@@ -131,10 +116,10 @@ void SetupDetail::retranslate()
     if (isLimit)
         facts = {{setupField(u"value"_s).label, actions::limitValueText(m_entry->id, settings[u"value"_s]), true},
                  {tr("ID"), m_entry->id, false, true}};
-    m_head->setFace({m_entry->status(), {}, isLimit ? actions::limitTitle(m_entry->id) : m_entry->id, {}, {}});
+    head()->setFace({m_entry->status(), {}, isLimit ? actions::limitTitle(m_entry->id) : m_entry->id, {}, {}});
     m_facts->setFacts(facts);
-    m_request->setText(tr("Show pending request"));
-    m_request->setVisible(!m_entry->requestId.isEmpty());
+    showPending(m_entry->requestId.isEmpty() ? QString() : tr("A request is pending approval."), {},
+                m_entry->requestId);
 }
 
 SetupPanel::SetupPanel(Session* session, const SetupNoun& noun) : ListPage(session, specOf(session, noun)), m_noun(noun)
@@ -149,11 +134,6 @@ EmptyText SetupPanel::emptyText() const
     if (!filter().isEmpty())
         return {EmptyText::Kind::NothingMatches, tr("Nothing matches “%1”.").arg(filter()), {}, tr("Clear filter")};
     return {EmptyText::Kind::NothingYet, m_noun.empty, m_noun.emptyNextStep, {}};
-}
-
-QString SetupPanel::countText(std::int64_t count, bool /*isExact*/) const
-{
-    return u"%1: %2"_s.arg(m_noun.title, formatter().count(count));
 }
 
 void SetupPanel::retranslate()

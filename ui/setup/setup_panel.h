@@ -2,7 +2,6 @@
 #pragma once
 
 #include "ui/lists/list_page.h"
-#include "ui/lists/record_head.h"
 #include "ui/lists/record_inspector.h"
 #include "ui/setup/setup_nouns.h"
 #include "ui/widgets/panels/facts_list.h"
@@ -22,9 +21,7 @@ private:
 
     const QString m_noun;
     std::optional<SetupEntry> m_entry;
-    RecordHead* m_head;
     FactsList* m_facts;
-    Button* m_request;
 };
 
 class SetupPanel : public ListPage {
@@ -35,7 +32,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t count, bool isExact) const override;
     void retranslate() override;
     void updateActions() override;
     void trigger(const QString& id) override;

@@ -1,9 +1,9 @@
 #include "ui/transactions/disputes_page.h"
 
 #include "sql_console.h"
+#include "ui/db/scoped_list_source.h"
 #include "ui/records/operation/dispute_text.h"
 #include "ui/records/payments/payment_inspector.h"
-#include "ui/widgets/text/format.h"
 
 namespace tekil::ui::transactions {
 
@@ -29,50 +29,37 @@ QVector<Column> disputeColumns()
     return columns;
 }
 
-class DisputeSource : public ListSource {
-public:
-    using ListSource::ListSource;
-
-private:
-    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override
-    {
-        ListQuery list(sql::console::records::disputes);
-        if (request.query.filter == u"open"_s || request.query.filter == u"closed"_s)
-            list.where(request.query.filter, {});
-        return QVector<Query>{paged(list, request, {u":cursor_us"_s, u":cursor_id"_s})};
-    }
-
-    RecordRow rowOf(const Row& row) const override
-    {
-        const Operation dispute = operationOf(jsonOf(row.text(1)));
-        const auto text = [](const QString& value) { return value.isEmpty() ? QVariant() : QVariant(value); };
-        RecordRow record;
-        record.id = dispute.operationId;
-        record.cursor = QString::number(row.int64(3)) + u' ' + dispute.operationId;
-        record.cells = {QVariant::fromValue(statusWord(dispute.shownStatus)),
-                        dispute.deadlineUs == 0 ? QVariant() : QVariant(static_cast<qint64>(dispute.deadlineUs)),
-                        QVariant::fromValue(dispute.amount()),
-                        dispute.currency,
-                        dispute.invoice,
-                        text(disputes::disputeReason(dispute.reason)),
-                        dispute.merchant,
-                        dispute.provider,
-                        text(dispute.providerReference)};
-        record.pending = row.boolean(2);
-        return record;
-    }
-};
+RecordRow disputeRow(const Row& row)
+{
+    const Operation dispute = operationOf(jsonOf(row.text(1)));
+    const auto text = [](const QString& value) { return value.isEmpty() ? QVariant() : QVariant(value); };
+    RecordRow record;
+    record.id = dispute.operationId;
+    record.cursor = QString::number(row.int64(3)) + u' ' + dispute.operationId;
+    record.cells = {QVariant::fromValue(statusWord(dispute.shownStatus)),
+                    dispute.deadlineUs == 0 ? QVariant() : QVariant(static_cast<qint64>(dispute.deadlineUs)),
+                    QVariant::fromValue(dispute.amount()),
+                    dispute.currency,
+                    dispute.invoice,
+                    text(disputes::disputeReason(dispute.reason)),
+                    dispute.merchant,
+                    dispute.provider,
+                    text(dispute.providerReference)};
+    record.pending = row.boolean(2);
+    return record;
+}
 
 } // namespace
 
 DisputesPage::DisputesPage(Session* session)
-    : ListPage(session, {.id = u"disputes"_s,
-                         .columns = disputeColumns,
-                         .source = new DisputeSource(session),
-                         .detail = new payments::PaymentInspector(session),
-                         .sortColumn = u"due"_s,
-                         .order = Qt::AscendingOrder,
-                         .scopes = {u"open"_s, u"closed"_s, u"all"_s}})
+    : ListPage(session,
+               {.id = u"disputes"_s,
+                .columns = disputeColumns,
+                .source = new ScopedListSource(session, sql::console::records::disputes, u":cursor_us"_s, disputeRow),
+                .detail = new payments::PaymentInspector(session),
+                .sortColumn = u"due"_s,
+                .order = Qt::AscendingOrder,
+                .scopes = {u"open"_s, u"closed"_s, u"all"_s}})
 {
     start();
 }
@@ -87,12 +74,6 @@ EmptyText DisputesPage::emptyText() const
             filter() == u"closed"_s ? tr("No closed disputes.") : tr("No disputes yet."),
             sources,
             {}};
-}
-
-QString DisputesPage::countText(std::int64_t count, bool isExact) const
-{
-    return isExact ? tr("%n disputes in total", nullptr, static_cast<int>(count))
-                   : tr("%1 or more disputes").arg(formatter().count(count));
 }
 
 void DisputesPage::retranslate()

@@ -15,7 +15,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t count, bool isExact) const override;
     void retranslate() override;
 };
 

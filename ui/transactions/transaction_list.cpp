@@ -185,11 +185,6 @@ EmptyText TransactionList::emptyText() const
             {}};
 }
 
-QString TransactionList::countText(std::int64_t count, bool isExact) const
-{
-    return (isExact ? tr("%1: %2", "a list, its rows") : tr("%1: %2 or more")).arg(word(), formatter().count(count));
-}
-
 void TransactionList::retranslate()
 {
     filterField()->setPlaceholderText(tr("field:value, for example state:failed or metadata.order:A-7"));

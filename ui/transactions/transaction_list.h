@@ -17,7 +17,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t count, bool isExact) const override;
     void retranslate() override;
 
     ListKind m_kind;

@@ -4,7 +4,6 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "ui/reconciliation/clearing/clearing_panel.h"
-#include "ui/reconciliation/clearing/clearing_source.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/tables/record_table.h"
 

@@ -5,7 +5,6 @@
 #include "tests/support/ui_screens.h"
 #include "ui/lists/scope_chips.h"
 #include "ui/reconciliation/payouts/payout_detail.h"
-#include "ui/reconciliation/payouts/payout_source.h"
 #include "ui/reconciliation/payouts/payouts_panel.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/shell/appearance.h"

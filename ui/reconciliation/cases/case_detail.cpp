@@ -5,13 +5,7 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/payments/notes_block.h"
 #include "ui/records/transfers/record_link.h"
-#include "ui/shell/act_words.h"
-#include "ui/widgets/inputs/action_bar.h"
-#include "ui/widgets/panels/message_band.h"
 #include "ui/widgets/text/format.h"
-
-#include <QBoxLayout>
-#include <QScrollArea>
 
 #include <algorithm>
 
@@ -20,51 +14,19 @@ namespace tekil::ui::reconciliation {
 using namespace Qt::Literals::StringLiterals;
 
 CaseDetail::CaseDetail(Session* session)
-    : RecordInspector(session), m_head(new RecordHead), m_pending(new MessageBand(MessageBand::Kind::Pending)),
-      m_toRequest(m_pending->addButton({}, Button::Weight::Quiet)), m_whatToDo(new Label({}, Face::Body)),
-      m_differences(new ChangeTable), m_toldTitle(new Label({}, Face::Body, QFont::Bold)), m_told(new QVBoxLayout),
-      m_notes(new payments::NotesBlock), m_acts(new ActionBar), m_outcome(new Label({}, Face::Body, QFont::Medium))
+    : RecordInspector(session), m_whatToDo(new Label({}, Face::Body)),
+      m_outcome(new Label({}, Face::Body, QFont::Medium)), m_toldTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_told(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_differences(new ChangeTable),
+      m_notes(new payments::NotesBlock)
 {
-    build();
-    connect(session, &Session::stateChanged, this, &CaseDetail::showActs);
-    connect(m_head, &RecordHead::closeRequested, this, &CaseDetail::closeRequested);
-    connect(m_acts, &ActionBar::triggered, this, &CaseDetail::act);
-    connect(m_toRequest, &Button::clicked, this, [this] {
-        if (m_record && m_record->request)
-            Q_EMIT recordWanted(u"approvals"_s, m_record->request->id);
-    });
-    retranslate();
-}
-
-void CaseDetail::build()
-{
-    QVBoxLayout* column = body();
-    column->addWidget(m_head);
-    m_pending->hide();
-    column->addWidget(m_pending);
-    auto* content = new QWidget;
-    auto* rows = new QVBoxLayout(content);
-    rows->setContentsMargins(px(16), px(12), px(16), px(16));
-    rows->setSpacing(px(12));
-    m_whatToDo->setWordWrap(true);
-    rows->addWidget(m_whatToDo);
-    m_outcome->setWordWrap(true);
-    m_outcome->setSelectable();
-    rows->addWidget(m_outcome);
-    rows->addWidget(m_differences);
-    rows->addWidget(m_toldTitle);
-    m_told->setSpacing(px(4));
-    rows->addLayout(m_told);
-    rows->addWidget(m_notes);
-    rows->addStretch(1);
-    column->addWidget(scrolled(content), 1);
+    QStringList requests;
     for (const actions::ActionKind& kind : actions::actionKinds())
-        m_acts->add(kind.code, {});
-    m_acts->add(u"payment"_s, {}, {}, true);
-    m_acts->add(u"account"_s, {});
-    m_acts->add(u"file"_s, {});
-    m_acts->add(u"request"_s, {});
-    column->addWidget(m_acts);
+        requests << kind.code;
+    arrange(stacked({m_whatToDo, m_outcome, m_differences, m_toldTitle, m_told, m_notes}), requests);
+    for (const QString& link : {u"payment"_s, u"account"_s, u"file"_s, u"request"_s})
+        acts()->add(link, {}, {}, link == u"payment");
+    connect(session, &Session::stateChanged, this, &CaseDetail::showActs);
+    retranslate();
 }
 
 void CaseDetail::received(const Answer& got)
@@ -107,7 +69,7 @@ QString CaseDetail::outcomeText() const
 void CaseDetail::tick()
 {
     if (m_record)
-        m_head->setNote(standingNote());
+        head()->setNote(standingNote());
 }
 
 void CaseDetail::showRecord()
@@ -126,12 +88,12 @@ void CaseDetail::showRecord()
         about << tr("withdrawal %1").arg(found.withdrawalReference) << found.merchant;
     if (!found.provider.isEmpty())
         about << found.provider;
-    m_head->setFace({standing, standingNote(), words.sentence, about.join(u" · "_s), found.atRisk});
-    m_pending->setVisible(found.request.has_value());
-    if (found.request)
-        m_pending->setText(tr("A request is pending approval."),
-                           tr("%1, by %2", "what was asked for, who")
-                               .arg(actions::kindWord(found.request->kind), found.request->maker));
+    head()->setFace({standing, standingNote(), words.sentence, about.join(u" · "_s), found.atRisk});
+    showPending({});
+    if (const auto& request = found.request)
+        showPending(tr("A request is pending approval."),
+                    tr("%1, by %2", "what was asked for, who").arg(actions::kindWord(request->kind), request->maker),
+                    request->id);
     m_whatToDo->setText(words.whatToDo);
     m_whatToDo->setVisible((found.isOpen || found.isRefundDue) && !words.whatToDo.isEmpty());
     m_outcome->setText(outcomeText());
@@ -140,16 +102,10 @@ void CaseDetail::showRecord()
     m_differences->setSteps({tr("Tekil"), found.provider.isEmpty() ? tr("Provider") : found.provider});
     m_differences->setRows(differences);
     m_differences->setVisible(!differences.isEmpty());
-    while (QLayoutItem* item = m_told->takeAt(0)) {
-        delete item->widget();
-        delete item;
-    }
-    for (const CaseFact& fact : found.facts) {
-        auto* line = new Label(factLine(fact, found), Face::Second, QFont::Normal, Ink::Second);
-        line->setWordWrap(true);
-        line->setSelectable();
-        m_told->addWidget(line);
-    }
+    QStringList reports;
+    for (const CaseFact& fact : found.facts)
+        reports << factLine(fact, found);
+    m_told->setText(reports.join(u'\n'));
     m_toldTitle->setText(ownAccount() == 0 ? tr("Provider reports") : tr("Postings"));
     m_toldTitle->setVisible(!found.facts.isEmpty());
     m_notes->setNotes(found.notes);
@@ -176,28 +132,23 @@ void CaseDetail::showActs()
 {
     if (!m_record)
         return;
-    const QString role = whyNot(session()->facts().role, u"operations"_s);
-    const bool connected = session()->state().reads(), isAsked = m_record->request.has_value();
+    const QString blocked = obstacle(m_record->request.has_value());
     bool any = false;
     for (const actions::ActionKind& kind : actions::actionKinds()) {
         const QString& act = kind.code;
         const bool fits = std::any_of(m_record->ends.begin(), m_record->ends.end(),
                                       [&](const CaseEnd& end) { return end.act == act; });
         any = any || fits;
-        m_acts->setOffered(act, fits);
-        m_acts->button(act)->setText(kind.text({.caseKind = m_record->kind}).caseButton);
-        m_acts->setAllowed(act, role.isEmpty() && connected && !isAsked);
+        acts()->setOffered(act, fits);
+        acts()->button(act)->setText(kind.text({.caseKind = m_record->kind}).caseButton);
+        acts()->setAllowed(act, blocked.isEmpty());
     }
-    m_acts->button(u"payment"_s)->setText(transfers::openLinkText(m_record->operationId));
-    m_acts->setOffered(u"payment"_s, !m_record->paymentState.isEmpty());
-    m_acts->setOffered(u"account"_s, ownAccount() != 0);
-    m_acts->setOffered(u"file"_s, tellingFile() != 0);
-    m_acts->setOffered(u"request"_s, !m_record->resolutions.isEmpty());
-    m_acts->setReason(!any              ? QString()
-                      : !role.isEmpty() ? role
-                      : !connected      ? tr("Not connected. Actions are unavailable.")
-                      : isAsked         ? tr("A request is already pending approval.")
-                                        : QString());
+    acts()->button(u"payment"_s)->setText(transfers::openLinkText(m_record->operationId));
+    acts()->setOffered(u"payment"_s, !m_record->paymentState.isEmpty());
+    acts()->setOffered(u"account"_s, ownAccount() != 0);
+    acts()->setOffered(u"file"_s, tellingFile() != 0);
+    acts()->setOffered(u"request"_s, !m_record->resolutions.isEmpty());
+    acts()->setReason(any ? blocked : QString());
 }
 
 void CaseDetail::act(const QString& id)
@@ -219,11 +170,9 @@ void CaseDetail::act(const QString& id)
 
 void CaseDetail::retranslate()
 {
-    m_toRequest->setText(tr("Show request"));
-    m_acts->button(u"payment"_s)->setText(tr("Open payment"));
-    m_acts->button(u"account"_s)->setText(tr("Show account"));
-    m_acts->button(u"file"_s)->setText(tr("Open file"));
-    m_acts->button(u"request"_s)->setText(tr("Open approval"));
+    acts()->button(u"account"_s)->setText(tr("Show account"));
+    acts()->button(u"file"_s)->setText(tr("Open file"));
+    acts()->button(u"request"_s)->setText(tr("Open approval"));
     if (m_record)
         showRecord();
     else if (recordId().isEmpty())

@@ -2,17 +2,11 @@
 // requests that could end it.
 #pragma once
 
-#include "ui/db/session.h"
-#include "ui/lists/record_head.h"
 #include "ui/lists/record_inspector.h"
 #include "ui/reconciliation/cases/case_record.h"
 
-class QVBoxLayout;
-
 namespace tekil::ui {
-class ActionBar;
 class ChangeTable;
-class MessageBand;
 namespace payments {
 class NotesBlock;
 } // namespace payments
@@ -27,19 +21,17 @@ public:
 
     void tick() override;
     const std::optional<CaseRecord>& record() const { return m_record; }
-    ActionBar* acts() const { return m_acts; }
     ChangeTable* differences() const { return m_differences; }
 
 Q_SIGNALS:
     void endWanted(const QString& act, const QString& objectId); // a request that could end it is to be asked for
 
 private:
-    void build();
     QVector<Query> queries() const override { return caseQueries(recordId().toLongLong()); }
     void received(const Answer& got) override;
     void showRecord();
     void showActs();
-    void act(const QString& id);
+    void act(const QString& id) override;
     QString standingNote() const;
     QString outcomeText() const;
     qint64 ownAccount() const; // of a debt or of suspense, else 0
@@ -47,16 +39,9 @@ private:
     void retranslate() override;
 
     std::optional<CaseRecord> m_record;
-    RecordHead* m_head;
-    MessageBand* m_pending;
-    Button* m_toRequest;
-    Label* m_whatToDo;
+    Label *m_whatToDo, *m_outcome, *m_toldTitle, *m_told;
     ChangeTable* m_differences;
-    Label* m_toldTitle;
-    QVBoxLayout* m_told;
     payments::NotesBlock* m_notes;
-    ActionBar* m_acts;
-    Label* m_outcome;
 };
 
 } // namespace tekil::ui::reconciliation

@@ -121,25 +121,4 @@ CaseCounts caseCountsOf(const Rows& rows)
     return counts;
 }
 
-Act takeCaseAct(std::int64_t caseId, const QString& subject)
-{
-    return {statement(sqlRoom::takeCase, {{u":case_id"_s, caseKey(caseId)}}),
-            Words::tr("assign %1 to me", "a case").arg(subject)};
-}
-
-Act handOverCaseAct(std::int64_t caseId, const QString& login, const QString& subject)
-{
-    return {statement(sqlRoom::handOverCase,
-                      {{u":case_id"_s, caseKey(caseId)},
-                       {u":login"_s, login.isEmpty() ? QVariant(QMetaType::fromType<QString>()) : QVariant(login)}}),
-            login.isEmpty() ? Words::tr("unassign %1", "a case").arg(subject)
-                            : Words::tr("reassign %1 to %2", "a case, a person").arg(subject, login)};
-}
-
-Act noteCaseAct(std::int64_t caseId, const QString& note, const QString& subject)
-{
-    return {statement(sqlRoom::noteCase, {{u":case_id"_s, caseKey(caseId)}, {u":note"_s, note}}),
-            Words::tr("add a note to %1", "a case").arg(subject)};
-}
-
 } // namespace tekil::ui::reconciliation

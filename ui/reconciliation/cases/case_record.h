@@ -81,9 +81,4 @@ struct CaseCounts {
 Query caseCountsQuery();
 CaseCounts caseCountsOf(const Rows& rows);
 
-// One-person acts. `subject` names the case in the act's line.
-Act takeCaseAct(std::int64_t caseId, const QString& subject);
-Act handOverCaseAct(std::int64_t caseId, const QString& login, const QString& subject); // no login: gives it back
-Act noteCaseAct(std::int64_t caseId, const QString& note, const QString& subject);
-
 } // namespace tekil::ui::reconciliation

@@ -8,7 +8,6 @@
 #include "ui/reconciliation/requests.h"
 #include "ui/records/recovery/work_dialogs.h"
 #include "ui/shell/act_words.h"
-#include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
 
@@ -18,6 +17,7 @@
 namespace tekil::ui::reconciliation {
 
 using namespace Qt::Literals::StringLiterals;
+using recovery::Work;
 
 namespace {
 
@@ -142,42 +142,29 @@ void CasesPanel::updateActions()
 
 void CasesPanel::trigger(const QString& id)
 {
-    const std::optional<CaseRecord>& found = detail()->record();
-    if (!found)
+    if (!detail()->record())
         return;
-    if (id == u"note"_s)
-        return addNote();
-    if (id == u"handOver"_s)
-        return handOver();
-    if (found->isMine)
-        return send(handOverCaseAct(found->id, {}, caseSubject(*found)), tr("Unassigned."));
-    send(takeCaseAct(found->id, caseSubject(*found)), tr("Assigned to you."));
+    const CaseRecord found = *detail()->record(); // a copy: the list goes on while a dialog is open
+    if (id == u"note"_s) {
+        auto* dialog = new recovery::NoteDialog(this, caseSubject(found));
+        connect(dialog, &recovery::NoteDialog::noteGiven, this,
+                [this, found](const QString& note) { send(Work::Note, found, note, tr("Note added.")); });
+        dialog->open();
+    } else if (id == u"handOver"_s) {
+        auto* dialog = new recovery::HandOverDialog(session(), this, caseSubject(found));
+        connect(dialog, &recovery::HandOverDialog::personChosen, this, [this, found](const QString& login) {
+            send(Work::HandOver, found, login, tr("Reassigned to %1.").arg(login));
+        });
+        dialog->open();
+    } else {
+        send(found.isMine ? Work::GiveBack : Work::Take, found, {},
+             found.isMine ? tr("Unassigned.") : tr("Assigned to you."));
+    }
 }
 
-void CasesPanel::addNote()
+void CasesPanel::send(Work work, const CaseRecord& found, const QString& text, const QString& done)
 {
-    // What it is about is fixed before anything is written: the list goes on meanwhile.
-    const CaseRecord found = *detail()->record();
-    auto* dialog = new recovery::NoteDialog(this, caseSubject(found));
-    connect(dialog, &recovery::NoteDialog::noteGiven, this, [this, found](const QString& note) {
-        send(noteCaseAct(found.id, note, caseSubject(found)), tr("Note added."));
-    });
-    dialog->open();
-}
-
-void CasesPanel::handOver()
-{
-    const CaseRecord found = *detail()->record();
-    auto* dialog = new recovery::HandOverDialog(session(), this, caseSubject(found));
-    connect(dialog, &recovery::HandOverDialog::personChosen, this, [this, found](const QString& login) {
-        send(handOverCaseAct(found.id, login, caseSubject(found)), tr("Reassigned to %1.").arg(login));
-    });
-    dialog->open();
-}
-
-void CasesPanel::send(const Act& act, const QString& done)
-{
-    submit(act, [this, done](const ActState& state) {
+    submit(workAct(work, {u"case/%1"_s.arg(found.id)}, caseSubject(found), text), [this, done](const ActState& state) {
         if (messageOf(state).kind == MessageBand::Kind::Quiet)
             showResult(MessageBand::Kind::Quiet, done);
         refreshNow();
@@ -191,12 +178,6 @@ void CasesPanel::askForEnd(const QString& act, const QString& objectId)
         showResult(MessageBand::Kind::Quiet, tr("Request submitted. Another operator must approve it."));
         refreshNow();
     });
-}
-
-QString CasesPanel::countText(std::int64_t count, bool isExact) const
-{
-    return isExact ? tr("%n cases in total", nullptr, static_cast<int>(count))
-                   : tr("%1 or more cases").arg(formatter().count(count));
 }
 
 void CasesPanel::retranslate()

@@ -4,6 +4,7 @@
 #include "ui/lists/list_page.h"
 #include "ui/reconciliation/cases/case_detail.h"
 #include "ui/reconciliation/cases/case_source.h"
+#include "ui/records/recovery/work_store.h"
 
 #include <QTimer>
 
@@ -25,15 +26,12 @@ Q_SIGNALS:
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t count, bool isExact) const override;
     void retranslate() override;
     void refreshRows() override;
     void updateActions() override;
     void trigger(const QString& id) override;
     void showScopes();
-    void addNote();
-    void handOver();
-    void send(const Act& act, const QString& done);
+    void send(recovery::Work work, const CaseRecord& found, const QString& text, const QString& done);
     void askForEnd(const QString& act, const QString& objectId);
 
     CaseCounts m_counts;

@@ -6,6 +6,10 @@
 
 namespace tekil::ui::reconciliation {
 
+// All but the first are also fragments of the statement.
+inline const QString kAllItems = QStringLiteral("all"), kUnreportedItems = QStringLiteral("unreported"),
+                     kUnpaidItems = QStringLiteral("unpaid"), kDifferenceItems = QStringLiteral("differences");
+
 class ClearingPanel : public ListPage {
     Q_OBJECT
 public:
@@ -16,7 +20,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t count, bool isExact) const override;
     void retranslate() override;
 };
 

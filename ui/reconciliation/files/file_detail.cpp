@@ -6,17 +6,13 @@
 #include "ui/reconciliation/files/proof_block.h"
 #include "ui/reconciliation/files/stored_reason.h"
 #include "ui/records/transfers/record_link.h"
-#include "ui/shell/act_words.h"
-#include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/inputs/count_tabs.h"
 #include "ui/widgets/panels/facts_list.h"
-#include "ui/widgets/panels/message_band.h"
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
-#include <QScrollArea>
 
 namespace tekil::ui::reconciliation {
 
@@ -45,21 +41,14 @@ std::size_t at(FileRows what)
 } // namespace
 
 FileDetail::FileDetail(Session* session)
-    : RecordInspector(session), m_head(new RecordHead), m_aside(new MessageBand(MessageBand::Kind::Failed)),
-      m_band(new MessageBand(MessageBand::Kind::Pending)), m_toRequest(m_band->addButton({}, Button::Weight::Quiet)),
-      m_tabs(new CountTabs), m_pages(new QStackedWidget), m_proof(new ProofBlock), m_facts(new FactsList),
-      m_places{new QWidget, new QWidget, new QWidget}, m_sources{}, m_acts(new ActionBar)
+    : RecordInspector(session), m_aside(new MessageBand(MessageBand::Kind::Failed)), m_tabs(new CountTabs),
+      m_pages(new QStackedWidget), m_proof(new ProofBlock), m_facts(new FactsList),
+      m_places{new QWidget, new QWidget, new QWidget}, m_sources{}
 {
     for (const FileRows what : kEach)
         m_sources.at(at(what)) = new FileRowsSource(what, session, this);
     build();
     connect(session, &Session::stateChanged, this, &FileDetail::showActs);
-    connect(m_head, &RecordHead::closeRequested, this, &FileDetail::closeRequested);
-    connect(m_acts, &ActionBar::triggered, this, &FileDetail::act);
-    connect(m_toRequest, &Button::clicked, this, [this] {
-        if (m_record)
-            Q_EMIT recordWanted(u"approvals"_s, m_record->requestId);
-    });
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
         m_pages->setCurrentIndex(tab);
         showRows();
@@ -76,33 +65,19 @@ FileDetail::~FileDetail()
 
 void FileDetail::build()
 {
-    QVBoxLayout* column = body();
-    column->addWidget(m_head);
-    column->addWidget(m_aside);
-    column->addWidget(m_band);
+    arrange(m_pages, {u"payment"_s, u"release"_s, u"void"_s, u"export"_s});
+    acts()->button(u"export"_s)->setLineIcon(Icon::Export);
+    body()->insertWidget(1, m_aside);
+    body()->insertWidget(body()->indexOf(m_pages), m_tabs);
     for (int i = 0; i < 4; ++i)
         m_tabs->add({});
-    column->addWidget(m_tabs);
-    auto* summary = new QWidget;
-    auto* facts = new QVBoxLayout(summary);
-    facts->setContentsMargins(px(16), px(12), px(16), px(16));
-    facts->setSpacing(px(16));
-    facts->addWidget(m_proof);
-    facts->addWidget(m_facts);
-    facts->addStretch(1);
-    m_pages->addWidget(scrolled(summary));
+    m_pages->addWidget(stacked({m_proof, m_facts}));
     for (const FileRows what : {FileRows::Open, FileRows::Lines, FileRows::Rejects}) {
         QWidget* place = m_places.at(at(what));
         auto* room = new QVBoxLayout(place);
         room->setContentsMargins(0, 0, 0, 0);
         m_pages->addWidget(place);
     }
-    column->addWidget(m_pages, 1);
-    m_acts->add(u"payment"_s, {});
-    m_acts->add(u"release"_s, {});
-    m_acts->add(u"void"_s, {});
-    m_acts->add(u"export"_s, {})->setLineIcon(Icon::Export);
-    column->addWidget(m_acts);
 }
 
 // Made anew after a change of language, since the columns' words are the models'.
@@ -158,7 +133,7 @@ void FileDetail::showRecord()
 {
     showBody();
     const FileRecord& file = *m_record;
-    m_head->setFace({standingWord(file.state, file.consequences, file.open),
+    head()->setFace({standingWord(file.state, file.consequences, file.open),
                      file.report.provider,
                      file.name,
                      channelWord(file.channel) + u" · "_s + file.importedBy,
@@ -168,20 +143,16 @@ void FileDetail::showRecord()
     m_tabs->setCount(OpenTab, static_cast<int>(std::min<std::int64_t>(file.open, INT_MAX)));
     m_tabs->setCount(LinesTab, static_cast<int>(std::min<std::int64_t>(file.report.inserted, INT_MAX)));
     m_tabs->setCount(RejectsTab, static_cast<int>(std::min<std::int64_t>(file.report.rejected, INT_MAX)));
-    showBand();
-    showRows();
-    showActs();
-}
-
-void FileDetail::showBand()
-{
-    const FileRecord& file = *m_record;
     m_aside->setVisible(file.isKeptAside());
     m_aside->setText(tr("None of its lines were imported."), file.report.why.text());
-    m_band->setVisible(file.isHeld() && !file.isKeptAside());
-    m_toRequest->setVisible(!file.requestId.isEmpty());
-    m_band->setText(file.requestId.isEmpty() ? tr("Approval required.") : tr("Pending approval."),
-                    file.requestId.isEmpty() ? tr("Request approval to apply this file.") : QString());
+    if (!file.isHeld() || file.isKeptAside())
+        showPending({});
+    else if (file.requestId.isEmpty())
+        showPending(tr("Approval required."), tr("Request approval to apply this file."));
+    else
+        showPending(tr("Pending approval."), {}, file.requestId);
+    showRows();
+    showActs();
 }
 
 void FileDetail::showRows()
@@ -225,20 +196,17 @@ void FileDetail::showActs()
     const bool isHeld = m_record && m_record->isHeld() && m_record->requestId.isEmpty();
     const bool canVoid = m_record && m_record->state == u"imported"_s && !m_record->isHeld()
                          && m_record->requestId.isEmpty() && m_tabs->currentIndex() == ProofTab;
-    const QString role = whyNot(session()->facts().role, u"operations"_s);
-    m_acts->button(u"payment"_s)->setText(transfers::openLinkText(chosenPayment()));
-    m_acts->setOffered(u"payment"_s, isList);
-    m_acts->setAllowed(u"payment"_s, !chosenPayment().isEmpty());
-    m_acts->setOffered(u"release"_s, isHeld);
-    m_acts->setAllowed(u"release"_s, role.isEmpty() && session()->state().reads());
-    m_acts->setOffered(u"void"_s, canVoid);
-    m_acts->setAllowed(u"void"_s, role.isEmpty() && session()->state().reads());
-    m_acts->setReason(!isHeld && !canVoid           ? QString()
-                      : !role.isEmpty()             ? role
-                      : !session()->state().reads() ? tr("Not connected. Actions are unavailable.")
-                                                    : QString());
-    m_acts->setOffered(u"export"_s, m_tabs->currentIndex() != ProofTab);
-    m_acts->setVisible(m_tabs->currentIndex() != ProofTab || isHeld || canVoid);
+    const QString blocked = obstacle(false);
+    acts()->button(u"payment"_s)->setText(transfers::openLinkText(chosenPayment()));
+    acts()->setOffered(u"payment"_s, isList);
+    acts()->setAllowed(u"payment"_s, !chosenPayment().isEmpty());
+    acts()->setOffered(u"release"_s, isHeld);
+    acts()->setAllowed(u"release"_s, blocked.isEmpty());
+    acts()->setOffered(u"void"_s, canVoid);
+    acts()->setAllowed(u"void"_s, blocked.isEmpty());
+    acts()->setReason(isHeld || canVoid ? blocked : QString());
+    acts()->setOffered(u"export"_s, m_tabs->currentIndex() != ProofTab);
+    acts()->setVisible(m_tabs->currentIndex() != ProofTab || isHeld || canVoid);
 }
 
 void FileDetail::exportRows()
@@ -273,11 +241,10 @@ void FileDetail::retranslate()
     m_tabs->setTabText(OpenTab, tr("Open"));
     m_tabs->setTabText(LinesTab, tr("Lines"));
     m_tabs->setTabText(RejectsTab, tr("Rejected"));
-    m_toRequest->setText(tr("Show request"));
-    m_acts->button(u"export"_s)->setText(tr("Export"));
-    m_acts->button(u"payment"_s)->setText(tr("Open payment"));
-    m_acts->button(u"void"_s)->setText(tr("Void…"));
-    m_acts->button(u"release"_s)->setText(tr("Request approval…"));
+    acts()->button(u"export"_s)->setText(tr("Export"));
+    acts()->button(u"payment"_s)->setText(tr("Open payment"));
+    acts()->button(u"void"_s)->setText(tr("Void…"));
+    acts()->button(u"release"_s)->setText(tr("Request approval…"));
     if (m_record) {
         showRecord();
         if (m_record->isHeld())

@@ -2,8 +2,6 @@
 // not be read.
 #pragma once
 
-#include "ui/db/session.h"
-#include "ui/lists/record_head.h"
 #include "ui/lists/record_inspector.h"
 #include "ui/reconciliation/files/file_record.h"
 #include "ui/reconciliation/files/file_rows_source.h"
@@ -13,11 +11,9 @@
 #include <array>
 
 namespace tekil::ui {
-class ActionBar;
 class CountTabs;
 class FactsList;
 class KeysetModel;
-class MessageBand;
 class RecordTable;
 } // namespace tekil::ui
 
@@ -35,9 +31,7 @@ public:
     RecordTable* table(FileRows what) const { return m_tables.at(static_cast<std::size_t>(what)); }
     KeysetModel* model(FileRows what) const { return m_models.at(static_cast<std::size_t>(what)); }
     CountTabs* tabs() const { return m_tabs; }
-    ActionBar* acts() const { return m_acts; }
     ProofBlock* proof() const { return m_proof; }
-    MessageBand* band() const { return m_band; }
 
 Q_SIGNALS:
     void requestWanted(const QString& kind); // to apply or to void the file
@@ -49,11 +43,10 @@ private:
     QVector<Query> queries() const override { return fileQueries(recordId().toLongLong()); }
     void received(const Answer& got) override;
     void showRecord();
-    void showBand();
     void showRows();
     void showActs();
     void foresee();
-    void act(const QString& id);
+    void act(const QString& id) override;
     QString chosenPayment() const;
     void retranslate() override;
 
@@ -61,9 +54,7 @@ private:
 
     quint64 m_foreseen = 0;
     std::optional<FileRecord> m_record;
-    RecordHead* m_head;
-    MessageBand *m_aside, *m_band;
-    Button* m_toRequest;
+    MessageBand* m_aside;
     CountTabs* m_tabs;
     QStackedWidget* m_pages;
     ProofBlock* m_proof;
@@ -72,7 +63,6 @@ private:
     std::array<FileRowsSource*, kLists> m_sources;
     std::array<KeysetModel*, kLists> m_models{};
     std::array<RecordTable*, kLists> m_tables{};
-    ActionBar* m_acts;
 };
 
 } // namespace tekil::ui::reconciliation

@@ -6,6 +6,8 @@
 
 namespace tekil::ui::reconciliation {
 
+inline const QString kAllFiles = QStringLiteral("all"), kOpenFiles = QStringLiteral("open");
+
 class FilesPanel : public ListPage {
     Q_OBJECT
 public:
@@ -19,7 +21,6 @@ Q_SIGNALS:
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t count, bool isExact) const override;
     void retranslate() override;
     void onEmptyAction() override;
 };

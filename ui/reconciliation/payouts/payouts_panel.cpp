@@ -1,18 +1,73 @@
 // The latest day first: whether yesterday's money has come is what is asked each morning.
 #include "ui/reconciliation/payouts/payouts_panel.h"
 
-#include "ui/reconciliation/payouts/payout_source.h"
+#include "sql_console.h"
+#include "ui/db/scoped_list_source.h"
+#include "ui/exports/table_export.h"
+#include "ui/reconciliation/cases/case_words.h"
+#include "ui/reconciliation/payouts/payout_record.h"
 #include "ui/reconciliation/requests.h"
-#include "ui/widgets/text/format.h"
 
 namespace tekil::ui::reconciliation {
 
 using namespace Qt::Literals::StringLiterals;
 
+namespace {
+
+QVector<Column> payoutColumns()
+{
+    QVector<Column> columns{
+        {u"state"_s, PayoutsPanel::tr("Status"), ColumnKind::State, 118, true, false, false},
+        {u"day"_s, PayoutsPanel::tr("Date"), ColumnKind::Text, 94, false, true, false},
+        {u"amount"_s, PayoutsPanel::tr("Amount"), ColumnKind::Money, 108, false, false, false},
+        {u"arrived"_s, PayoutsPanel::tr("Received"), ColumnKind::Money, 108},
+        {u"currency"_s, {}, ColumnKind::Currency, 44},
+        {u"provider"_s, PayoutsPanel::tr("Provider"), ColumnKind::Text, 80},
+        {u"reference"_s, PayoutsPanel::tr("Reference"), ColumnKind::Text, 140},
+        {u"merchant"_s, PayoutsPanel::tr("Merchant no."), ColumnKind::Text, 100},
+        {u"file"_s, PayoutsPanel::tr("Source file"), ColumnKind::Text, 150},
+    };
+    for (const int second : {5, 6, 7, 8})
+        columns[second].secondary = true;
+    columns[8].dropOrder = 3;
+    columns[7].dropOrder = 2;
+    columns[5].dropOrder = 1;
+    return columns;
+}
+
+void adjustPayoutExport(TableExport& table)
+{
+    table.useField(u"day"_s, ColumnKind::Text, 1);
+}
+
+RecordRow payoutRow(const Row& row)
+{
+    const auto exponent = static_cast<int>(row.int64(5));
+    const QString currency = row.text(4);
+    const auto text = [&row](int column) { return row.isNull(column) ? QVariant() : QVariant(row.text(column)); };
+    RecordRow record;
+    record.id = row.text(0);
+    record.cursor = row.text(1) + u' ' + record.id;
+    record.cells = {QVariant::fromValue(payoutStateWord(row.text(2))),
+                    dayWord(row.text(1)),
+                    QVariant::fromValue(Amount{row.int64(3), exponent, currency}),
+                    row.isNull(6) ? QVariant() : QVariant::fromValue(Amount{row.int64(6), exponent, currency}),
+                    currency,
+                    row.text(7),
+                    text(8),
+                    text(9),
+                    row.text(10)};
+    record.pending = row.boolean(11);
+    return record;
+}
+
+} // namespace
+
 PayoutsPanel::PayoutsPanel(Session* session)
     : ListPage(session, {.id = u"payouts"_s,
                          .columns = payoutColumns,
-                         .source = new PayoutSource(session),
+                         .source = new ScopedListSource(session, sql::console::reconciliation::payouts,
+                                                        u":cursor_day"_s, payoutRow),
                          .detail = new PayoutDetail(session),
                          .sortColumn = u"day"_s,
                          .scopes = {kAllPayouts, kAwaitedPayouts, kWrongPayouts},
@@ -34,12 +89,6 @@ EmptyText PayoutsPanel::emptyText() const
             tr("No payouts yet."),
             tr("Payouts come from settlement files and are matched to bank statements."),
             {}};
-}
-
-QString PayoutsPanel::countText(std::int64_t count, bool isExact) const
-{
-    return isExact ? tr("%n payouts in total", nullptr, static_cast<int>(count))
-                   : tr("%1 or more payouts").arg(formatter().count(count));
 }
 
 void PayoutsPanel::retranslate()

@@ -6,6 +6,9 @@
 
 namespace tekil::ui::reconciliation {
 
+inline const QString kAllPayouts = QStringLiteral("all"), kAwaitedPayouts = QStringLiteral("awaited"),
+                     kWrongPayouts = QStringLiteral("wrong");
+
 class PayoutsPanel : public ListPage {
     Q_OBJECT
 public:
@@ -16,7 +19,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t count, bool isExact) const override;
     void retranslate() override;
 };
 

@@ -2,7 +2,6 @@
 #include "ui/reconciliation/profiles/profiles_panel.h"
 
 #include "ui/db/short_list_source.h"
-#include "ui/lists/record_head.h"
 #include "ui/reconciliation/profiles/profile_dialog.h"
 #include "ui/reconciliation/profiles/profile_text.h"
 #include "ui/shell/act_words.h"
@@ -15,19 +14,17 @@ namespace tekil::ui::reconciliation {
 using namespace Qt::Literals::StringLiterals;
 
 ProfileDetail::ProfileDetail(Session* session)
-    : RecordInspector(session), m_head(new RecordHead), m_problem(new Label({}, Face::Second)), m_text(new ProfileText)
+    : RecordInspector(session), m_problem(new Label({}, Face::Second)), m_text(new ProfileText)
 {
-    body()->addWidget(m_head);
+    auto* content = new QWidget;
+    auto* rows = new QVBoxLayout(content);
+    rows->setContentsMargins(px(12), px(12), px(12), px(12));
+    rows->addWidget(m_problem);
+    rows->addWidget(m_text, 1);
+    arrange(content);
     m_problem->setWordWrap(true);
     m_problem->setSelectable();
-    m_problem->setContentsMargins(px(16), px(10), px(16), 0);
-    body()->addWidget(m_problem);
     m_text->setReadOnly(true);
-    auto* place = new QVBoxLayout;
-    place->setContentsMargins(px(12), px(12), px(12), px(12));
-    place->addWidget(m_text);
-    body()->addLayout(place, 1);
-    connect(m_head, &RecordHead::closeRequested, this, &ProfileDetail::closeRequested);
     retranslate();
 }
 
@@ -52,7 +49,7 @@ void ProfileDetail::retranslate()
                                               : tr("version %1, %2 by %3")
                                                     .arg(profile->version)
                                                     .arg(formatter().full(profile->changedUs), profile->changedBy);
-    m_head->setFace({verdictWord(*profile), when, profile->name, profile->title, {}});
+    head()->setFace({verdictWord(*profile), when, profile->name, profile->title, {}});
     m_problem->setText(profile->problem.text());
     m_problem->setVisible(!profile->problem.isEmpty());
     if (m_text->toPlainText() != profile->content)

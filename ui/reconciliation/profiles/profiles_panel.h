@@ -2,7 +2,6 @@
 #pragma once
 
 #include "ui/lists/list_page.h"
-#include "ui/lists/record_head.h"
 #include "ui/lists/record_inspector.h"
 #include "ui/reconciliation/profiles/profile_record.h"
 
@@ -23,7 +22,6 @@ private:
     void retranslate() override;
 
     std::optional<SettlementProfile> m_record;
-    RecordHead* m_head;
     Label* m_problem;
     ProfileText* m_text;
 };
@@ -38,7 +36,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t, bool) const override { return tr("%n profiles", nullptr, model()->rowCount()); }
     void retranslate() override;
     void updateActions() override;
     void trigger(const QString& action) override;

@@ -2,35 +2,22 @@
 #include "ui/reconciliation/proposals/proposals_panel.h"
 
 #include "ui/db/short_list_source.h"
-#include "ui/lists/record_head.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/reconciliation/requests.h"
 #include "ui/records/recovery/work_dialogs.h"
 #include "ui/widgets/tables/change_table.h"
 #include "ui/widgets/text/format.h"
 
-#include <QBoxLayout>
 #include <QPlainTextEdit>
-#include <QScrollArea>
 
 namespace tekil::ui::reconciliation {
 
 using namespace Qt::Literals::StringLiterals;
 
 ProposalDetail::ProposalDetail(QWidget* parent)
-    : RecordPane(parent), m_head(new RecordHead), m_why(new Label({}, Face::Body)), m_sides(new ChangeTable)
+    : RecordPane(parent), m_why(new Label({}, Face::Body)), m_sides(new ChangeTable)
 {
-    body()->addWidget(m_head);
-    auto* content = new QWidget;
-    auto* rows = new QVBoxLayout(content);
-    rows->setContentsMargins(px(16), px(12), px(16), px(16));
-    rows->setSpacing(px(12));
-    m_why->setWordWrap(true);
-    rows->addWidget(m_why);
-    rows->addWidget(m_sides);
-    rows->addStretch(1);
-    body()->addWidget(scrolled(content), 1);
-    connect(m_head, &RecordHead::closeRequested, this, &ProposalDetail::closeRequested);
+    arrange(stacked({m_why, m_sides}));
     setProposal(nullptr);
 }
 
@@ -39,7 +26,7 @@ void ProposalDetail::setProposal(const Proposal* proposal)
     if (!proposal)
         return showNotice(tr("No suggestion selected."), tr("Select one in the list."));
     const Proposal& one = *proposal;
-    m_head->setFace(
+    head()->setFace(
         {{Shape::Waiting, tr("Suggested"), {}},
          formatter().full(one.proposedUs),
          tr("Possible match: %1.", "a payment, or payouts").arg(proposalWord(one)),

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "ui/lists/list_page.h"
-#include "ui/lists/record_head.h"
 #include "ui/lists/record_pane.h"
 #include "ui/reconciliation/proposals/proposal_record.h"
 
@@ -19,7 +18,6 @@ public:
     void setProposal(const Proposal* proposal); // null: none is chosen
 
 private:
-    RecordHead* m_head;
     Label* m_why;
     ChangeTable* m_sides;
 };
@@ -34,7 +32,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t, bool) const override { return tr("%n suggestions", nullptr, count()); }
     void retranslate() override;
     void updateActions() override;
     void trigger(const QString& id) override;
