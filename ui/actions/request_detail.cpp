@@ -17,10 +17,10 @@
 #include "ui/widgets/panels/message_band.h"
 #include "ui/widgets/tables/change_table.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 #include "ui/widgets/text/moment.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QLocale>
 #include <QPainter>
 #include <QScrollArea>
@@ -239,6 +239,7 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
     build();
     connectParts();
     retranslate();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void RequestDetail::build()
@@ -793,13 +794,6 @@ void RequestDetail::retranslate()
         showRecord();
         showSide();
     }
-}
-
-void RequestDetail::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 // What has changed meanwhile.

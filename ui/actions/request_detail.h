@@ -65,7 +65,6 @@ Q_SIGNALS:
     void refusedUnseen(const QString& requestId, const tekil::ui::ActState& state);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
 

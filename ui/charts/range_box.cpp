@@ -1,6 +1,6 @@
 #include "ui/charts/range_box.h"
 
-#include <QEvent>
+#include "ui/widgets/text/language_change.h"
 
 namespace tekil::ui::charts {
 
@@ -8,6 +8,7 @@ RangeBox::RangeBox(QWidget* parent) : QComboBox(parent)
 {
     setSizeAdjustPolicy(AdjustToContents);
     retranslate();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void RangeBox::setSeconds(std::int64_t seconds)
@@ -28,13 +29,6 @@ void RangeBox::retranslate()
         setItemText(i, ranges.at(i).second);
     }
     setAccessibleName(tr("Time range"));
-}
-
-void RangeBox::changeEvent(QEvent* event)
-{
-    QComboBox::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace tekil::ui::charts

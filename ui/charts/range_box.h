@@ -12,9 +12,6 @@ public:
     std::int64_t seconds() const { return currentData().toLongLong(); }
     void setSeconds(std::int64_t seconds); // the shortest range, unless exactly this one is offered
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void retranslate();
 };

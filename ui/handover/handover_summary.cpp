@@ -5,11 +5,11 @@
 #include "ui/widgets/inputs/day_field.h"
 #include "ui/widgets/inputs/form_dialog.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 #include "ui/widgets/text/moment.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
-#include <QEvent>
 
 namespace tekil::ui::handover {
 
@@ -60,6 +60,10 @@ HandoverSummary::HandoverSummary(Session* session)
     for (const QLineEdit* field : {static_cast<QLineEdit*>(m_day), m_time})
         connect(field, &QLineEdit::editingFinished, this, &HandoverSummary::takeTypedTime);
     choosePreset(0);
+    onLanguageChange(this, [this] {
+        showSince();
+        showAll();
+    });
 }
 
 void HandoverSummary::choosePreset(int index)
@@ -186,15 +190,6 @@ void HandoverSummary::showAll()
     constexpr int kShownCharacters = 240; // the Notes list has all of it
     const QString latest = noteLines().value(0, tr("No handover note yet.")).simplified();
     m_notesText->setText(latest.size() > kShownCharacters ? latest.left(kShownCharacters) + u'…' : latest);
-}
-
-void HandoverSummary::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    showSince();
-    showAll();
 }
 
 } // namespace tekil::ui::handover

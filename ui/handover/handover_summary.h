@@ -38,7 +38,6 @@ Q_SIGNALS:
     void wasRead();
 
 private:
-    void changeEvent(QEvent* event) override;
     void choosePreset(int index);
     void takeTypedTime();
     void setSince(std::int64_t us);

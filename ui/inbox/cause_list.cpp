@@ -4,6 +4,7 @@
 #include "ui/records/payments/payment_words.h"
 #include "ui/widgets/inputs/controls.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 #include "ui/widgets/text/moment.h"
 #include "ui/widgets/theme/icons.h"
 #include "ui/widgets/theme/state_shape.h"
@@ -128,6 +129,7 @@ CauseList::CauseList(QWidget* parent)
     policy.setRetainSizeWhenHidden(true);
     setSizePolicy(policy);
     showRows();
+    onLanguageChange(this, [this] { showRows(); });
 }
 
 void CauseList::setReading(const InboxSummary& reading, std::int64_t nowUs)
@@ -222,13 +224,6 @@ void CauseList::scrollTo(const QAbstractButton* row)
 {
     QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     m_area->ensureVisible(0, row->geometry().center().y(), 0, row->height() / 2);
-}
-
-void CauseList::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showRows();
 }
 
 } // namespace tekil::ui::inbox

@@ -29,9 +29,6 @@ public:
 Q_SIGNALS:
     void causeChosen(); // or none any more
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void showRows();
     void scrollTo(const QAbstractButton* row);

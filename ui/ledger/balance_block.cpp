@@ -4,9 +4,9 @@
 #include "ui/records/overview/overview_words.h"
 #include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 #include "ui/widgets/theme/theme.h"
 
-#include <QEvent>
 #include <QFontMetricsF>
 #include <QPainter>
 
@@ -29,6 +29,10 @@ constexpr QChar kMinusSign(0x2212);
 BalanceBlock::BalanceBlock(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    onLanguageChange(this, [this] {
+        say();
+        update();
+    });
 }
 
 QSize BalanceBlock::sizeHint() const
@@ -175,15 +179,6 @@ void BalanceBlock::paintBar(QPainter& painter, const QRect& room) const
         return;
     const QString words = tr("reserved %1").arg(formatter().percent(*held));
     painter.drawText(QPoint(room.right() + 1 - painter.fontMetrics().horizontalAdvance(words), baseline), words);
-}
-
-void BalanceBlock::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        say();
-        update();
-    }
 }
 
 } // namespace tekil::ui::ledger

@@ -2,8 +2,7 @@
 
 #include "ui/db/problem.h"
 #include "ui/shell/act_words.h"
-
-#include <QEvent>
+#include "ui/widgets/text/language_change.h"
 
 namespace tekil::ui {
 
@@ -13,6 +12,7 @@ RecordInspector::RecordInspector(Session* session) : m_session(session)
         if (isVisible())
             refresh();
     });
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void RecordInspector::open(const QString& id)
@@ -44,13 +44,6 @@ QString RecordInspector::obstacle(bool hasRequest) const
            : !m_session->state().reads() ? tr("Not connected. Actions are unavailable.")
            : hasRequest                  ? tr("A request is already pending approval.")
                                          : QString();
-}
-
-void RecordInspector::changeEvent(QEvent* event)
-{
-    RecordPane::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 void RecordInspector::showEvent(QShowEvent* event)

@@ -23,7 +23,6 @@ protected:
     Session* session() const { return m_session; }
     // Why the operator cannot make a request about this record now; otherwise empty.
     QString obstacle(bool hasRequest) const;
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:

@@ -1,8 +1,8 @@
 #include "ui/lists/saved_views.h"
 
 #include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/text/language_change.h"
 
-#include <QEvent>
 #include <QLineEdit>
 #include <QMenu>
 #include <QSettings>
@@ -88,6 +88,7 @@ ViewsButton::ViewsButton(const QString& page, const QString& person, std::functi
 {
     connect(m_menu, &QMenu::aboutToShow, this, &ViewsButton::fill);
     setMenu(m_menu);
+    onLanguageChange(this, [this] { setChosen(m_chosen); });
 }
 
 void ViewsButton::setChosen(const QString& name)
@@ -137,13 +138,6 @@ void ViewsButton::fill()
     m_menu->addAction(save);
     if (all.isEmpty())
         m_menu->setActiveAction(save);
-}
-
-void ViewsButton::changeEvent(QEvent* event)
-{
-    Button::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        setChosen(m_chosen);
 }
 
 void applyColumns(RecordTable& table, const SavedView& view)

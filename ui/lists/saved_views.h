@@ -46,9 +46,6 @@ public:
 Q_SIGNALS:
     void chosen(const tekil::ui::SavedView& view);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void fill();
 

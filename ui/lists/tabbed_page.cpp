@@ -1,8 +1,7 @@
 #include "ui/lists/tabbed_page.h"
 
 #include "ui/lists/list_page.h"
-
-#include <QEvent>
+#include "ui/widgets/text/language_change.h"
 
 namespace tekil::ui {
 
@@ -19,6 +18,7 @@ TabbedPage::TabbedPage()
         if (auto* list = qobject_cast<ListPage*>(current()))
             list->exportList();
     });
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void TabbedPage::setTabs(const QVector<DeskPage*>& pages)
@@ -83,13 +83,6 @@ void TabbedPage::retranslate()
     m_tabs->setAccessibleName(tr("Page tabs"));
     for (int tab = 0; tab < m_pages->count(); ++tab)
         m_tabs->setTabText(tab, static_cast<DeskPage*>(m_pages->widget(tab))->word());
-}
-
-void TabbedPage::changeEvent(QEvent* event)
-{
-    DeskPage::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace tekil::ui

@@ -30,7 +30,6 @@ protected:
     void setTabs(const QVector<DeskPage*>& pages); // once; takes ownership
     virtual void retranslate();
     const PageHeader& header() const { return m_header; }
-    void changeEvent(QEvent* event) override;
 
 private:
     PageHeader m_header;

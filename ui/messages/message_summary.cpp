@@ -3,9 +3,9 @@
 #include "sql_console.h"
 #include "ui/db/list_query.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QPainter>
 
 namespace tekil::ui::messages {
@@ -45,6 +45,10 @@ MessageSummary::MessageSummary(Session* session)
     column->addWidget(m_warning);
     showTiles();
     showWarning();
+    onLanguageChange(this, [this] {
+        showTiles();
+        showWarning();
+    });
 }
 
 void MessageSummary::refresh()
@@ -107,15 +111,6 @@ void MessageSummary::showWarning()
         m_warning->setText(tr("No running engine has the worker role."),
                            tr("Messages stay in the worker queue until you start one."));
     m_warning->setVisible(!reading.hasRelay || lacksWorker);
-}
-
-void MessageSummary::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        showTiles();
-        showWarning();
-    }
 }
 
 void MessageSummary::paintEvent(QPaintEvent* /*event*/)

@@ -24,7 +24,6 @@ Q_SIGNALS:
     void listWanted(const QString& filter); // for MessagesPage::showFiltered
 
 protected:
-    void changeEvent(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:

@@ -3,8 +3,7 @@
 #include "ui/exports/export_dialog.h"
 #include "ui/exports/task_dialog.h"
 #include "ui/widgets/text/format.h"
-
-#include <QEvent>
+#include "ui/widgets/text/language_change.h"
 
 namespace tekil::ui::reports {
 
@@ -32,6 +31,7 @@ ReportsPage::ReportsPage(Session* session)
     connect(m_form, &ReportForm::changed, this, &ReportsPage::refreshNow);
     connect(m_tabs, &QTabBar::currentChanged, this, &ReportsPage::retranslate);
     retranslate();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 ReportsPage::~ReportsPage()
@@ -140,13 +140,6 @@ void ReportsPage::retranslate()
     m_actions->button(u"pdf"_s)->setText(tr("Export PDF"));
     m_form->setReport(report());
     refreshNow();
-}
-
-void ReportsPage::changeEvent(QEvent* event)
-{
-    DeskPage::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace tekil::ui::reports

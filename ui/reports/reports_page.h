@@ -32,7 +32,6 @@ public:
     const PreviewModel* preview() const { return m_model; } // null while none is shown
 
 protected:
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:

@@ -2,8 +2,7 @@
 #include "ui/shell/act_band.h"
 
 #include "ui/shell/act_words.h"
-
-#include <QEvent>
+#include "ui/widgets/text/language_change.h"
 
 #include <algorithm>
 
@@ -16,6 +15,7 @@ ActBand::ActBand(Session* session, QWidget* parent)
     connect(m_again, &Button::clicked, this, [this] { m_acts->sendAgain(m_shown); });
     connect(m_dismiss, &Button::clicked, this, [this] { m_acts->dismiss(m_shown); });
     showNext();
+    onLanguageChange(this, [this] { showNext(); });
 }
 
 void ActBand::showNext()
@@ -38,13 +38,6 @@ void ActBand::showNext()
     m_again->setVisible(shown.maySendAgain());
     m_dismiss->setText(tr("Dismiss"));
     m_dismiss->setVisible(shown.isOver());
-}
-
-void ActBand::changeEvent(QEvent* event)
-{
-    MessageBand::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showNext();
 }
 
 } // namespace tekil::ui

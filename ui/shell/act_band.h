@@ -15,7 +15,6 @@ public:
     QString whatToDo() const { return accessibleDescription(); }
 
 protected:
-    void changeEvent(QEvent* event) override;
     void expire() override { m_acts->dismiss(m_shown); }
 
 private:

@@ -6,11 +6,11 @@
 #include "ui/shell/resume_dialog.h"
 #include "ui/shell/shelve_dialog.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QAccessible>
 #include <QApplication>
 #include <QBoxLayout>
-#include <QEvent>
 #include <QMenu>
 #include <QPainter>
 
@@ -156,6 +156,7 @@ AlarmStrip::AlarmStrip(Session* session, QWidget* parent)
     m_timer.start(kEveryMs);
     ask();
     showAlarms();
+    onLanguageChange(this, [this] { showAlarms(); });
 }
 
 void AlarmStrip::ask()
@@ -379,13 +380,6 @@ void AlarmStrip::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.fillRect(rect(), t.window);
     drawHairline(painter, rect(), Qt::TopEdge, t.lineStrong);
-}
-
-void AlarmStrip::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showAlarms();
 }
 
 void AlarmStrip::resizeEvent(QResizeEvent* event)

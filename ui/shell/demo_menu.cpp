@@ -2,9 +2,9 @@
 
 #include "ui/shell/setup/try_payment.h"
 #include "ui/widgets/inputs/form_dialog.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QMenu>
 
 namespace tekil::ui {
@@ -17,6 +17,7 @@ DemoMenu::DemoMenu(EmbeddedEngine* engine, QWidget* parent) : Button({}, parent)
     setMenu(new QMenu(this));
     connect(engine, &EmbeddedEngine::changed, this, &DemoMenu::fill);
     fill();
+    onLanguageChange(this, [this] { fill(); });
 }
 
 void DemoMenu::fill()
@@ -60,13 +61,6 @@ void DemoMenu::tryPayment()
     dialog->cancelButton()->setText(tr("Close"));
     connect(payment, &TryPayment::grown, dialog, &FormDialog::grow);
     dialog->open();
-}
-
-void DemoMenu::changeEvent(QEvent* event)
-{
-    Button::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        fill();
 }
 
 } // namespace tekil::ui

@@ -14,9 +14,6 @@ public:
 Q_SIGNALS:
     void pageWanted(const QString& pageId, const QString& filter);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void fill();
     void tryPayment();

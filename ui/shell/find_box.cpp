@@ -2,6 +2,7 @@
 #include "ui/shell/find_box.h"
 
 #include "ui/widgets/inputs/field.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QEvent>
@@ -135,6 +136,7 @@ FindBox::FindBox(QWidget* parent)
     connect(m_field, &Field::settled, this, &FindBox::look);
     connect(m_results, &FindResults::picked, this, &FindBox::pick);
     retranslate();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void FindBox::focusFind()
@@ -253,13 +255,6 @@ void FindBox::retranslate()
 {
     m_field->setPlaceholderText(tr("Search ID, key, invoice, customer, amount, account"));
     m_field->setAccessibleName(tr("Search"));
-}
-
-void FindBox::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace tekil::ui

@@ -6,10 +6,10 @@
 #include "ui/shell/setup/workspace_form.h"
 #include "ui/shell/top_bar.h"
 #include "ui/widgets/panels/message_band.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QApplication>
 #include <QBoxLayout>
-#include <QEvent>
 #include <QFile>
 #include <QFontMetrics>
 #include <QPainter>
@@ -197,6 +197,10 @@ SignInPage::SignInPage(const SignInPlace& place, const QString& login, EmbeddedE
         look->start(1000);
     retranslate();
     onEngine();
+    onLanguageChange(this, [this] {
+        retranslate();
+        showLocked();
+    });
 }
 
 void SignInPage::buildSheet()
@@ -691,15 +695,6 @@ void SignInPage::retranslate()
     m_retry->setText(tr("Try again"));
     buildAside();
     m_foot->setText(footText());
-}
-
-void SignInPage::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-        showLocked();
-    }
 }
 
 void SignInPage::showEvent(QShowEvent* event)

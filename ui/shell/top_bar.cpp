@@ -4,11 +4,11 @@
 #include "ui/shell/find_box.h"
 #include "ui/widgets/inputs/field.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 #include "ui/widgets/theme/state_shape.h"
 
 #include <QBoxLayout>
 #include <QCoreApplication>
-#include <QEvent>
 #include <QFontMetrics>
 #include <QPainter>
 
@@ -207,6 +207,7 @@ TopBar::TopBar(Session* session, Environment environment, const QString& place, 
     connect(m_person, &QAbstractButton::clicked, this,
             [this] { Q_EMIT personMenuRequested(m_person->mapToGlobal(QPoint(0, m_person->height()))); });
     showState();
+    onLanguageChange(this, [this] { showState(); });
 }
 
 void TopBar::addTool(QWidget* tool)
@@ -255,13 +256,6 @@ void TopBar::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.fillRect(rect(), t.window);
     drawHairline(painter, rect(), Qt::BottomEdge, t.lineStrong);
-}
-
-void TopBar::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showState();
 }
 
 } // namespace tekil::ui

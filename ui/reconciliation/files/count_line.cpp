@@ -3,9 +3,9 @@
 
 #include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 #include "ui/widgets/theme/theme.h"
 
-#include <QEvent>
 #include <QFontMetricsF>
 #include <QPainter>
 
@@ -25,6 +25,7 @@ CountLine::CountLine(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     say();
+    onLanguageChange(this, [this] { say(); });
 }
 
 QSize CountLine::sizeHint() const
@@ -107,13 +108,6 @@ void CountLine::paintEvent(QPaintEvent*)
         painter.drawText(QPointF(x, baseline), figure.text);
         x += cellWidth(figure, face);
     }
-}
-
-void CountLine::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        say();
 }
 
 } // namespace tekil::ui::reconciliation

@@ -9,9 +9,9 @@
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QJsonDocument>
 #include <QProgressBar>
 
@@ -50,6 +50,7 @@ BulkView::BulkView(Session* session)
     connect(m_table, &RecordTable::activated, this,
             [this](const QString& id) { Q_EMIT recordWanted(u"record"_s, id); });
     showItems();
+    onLanguageChange(this, [this] { showItems(); });
 }
 
 void BulkView::showPreview(const QJsonObject& preview)
@@ -153,13 +154,6 @@ void BulkView::showRemark()
     m_remark->setText(row < 0 ? QString() : m_model->raw(row, m_model->columnOf(u"remark"_s)).toString());
     m_include->setVisible(m_optional.contains(m_table->currentId()));
     m_include->setText(m_chosen.contains(m_table->currentId()) ? tr("Leave out") : tr("Include anyway"));
-}
-
-void BulkView::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showItems();
 }
 
 } // namespace tekil::ui::actions

@@ -41,7 +41,6 @@ Q_SIGNALS:
     void recordWanted(const QString& pageId, const QString& recordId);
 
 private:
-    void changeEvent(QEvent* event) override;
     void take(const QString& requestId, const Answer& answer);
     void showItems();
     void showRemark();

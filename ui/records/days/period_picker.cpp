@@ -1,10 +1,10 @@
 #include "ui/records/days/period_picker.h"
 
 #include "ui/widgets/inputs/day_field.h"
+#include "ui/widgets/text/language_change.h"
 #include "ui/widgets/theme/theme.h"
 
 #include <QComboBox>
-#include <QEvent>
 #include <QHBoxLayout>
 
 namespace tekil::ui {
@@ -26,6 +26,10 @@ PeriodPicker::PeriodPicker(QDate today)
     retranslate();
     choose(Preset::Week);
     connect(m_preset, &QComboBox::activated, this, [this](int index) { choose(static_cast<Preset>(index)); });
+    onLanguageChange(this, [this] {
+        retranslate();
+        applyPreset();
+    });
 }
 
 void PeriodPicker::setToday(QDate today)
@@ -104,15 +108,6 @@ void PeriodPicker::retranslate()
     m_preset->setAccessibleName(tr("Period"));
     m_firstField->setAccessibleName(tr("First day"));
     m_lastField->setAccessibleName(tr("Last day"));
-}
-
-void PeriodPicker::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    retranslate();
-    applyPreset();
 }
 
 } // namespace tekil::ui

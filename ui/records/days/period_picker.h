@@ -37,9 +37,6 @@ Q_SIGNALS:
     void chosen();
     void errorChanged(const QString& sentence); // empty: none. The days stay as they were
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void applyPreset();
     void readFields();

@@ -5,9 +5,9 @@
 #include "ui/exports/task_dialog.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/tables/snapshot_model.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QCoreApplication>
-#include <QEvent>
 
 namespace tekil::ui::days {
 
@@ -62,6 +62,7 @@ TrialBalanceView::TrialBalanceView(Session* session)
 {
     setModel(m_balances);
     showRows();
+    onLanguageChange(this, [this] { showRows(); });
 }
 
 void TrialBalanceView::showDays(const QString& firstDay, const QString& lastDay, const QString& state)
@@ -103,13 +104,6 @@ void TrialBalanceView::showRows()
                          : m_error.isEmpty() ? tr("No balances and no entries.")
                                              : tr("Could not load the trial balance.");
     setEmptyText({EmptyText::Kind::NothingYet, text, isLoading() ? QString() : m_error, {}});
-}
-
-void TrialBalanceView::changeEvent(QEvent* event)
-{
-    RecordTable::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showRows();
 }
 
 } // namespace tekil::ui::days

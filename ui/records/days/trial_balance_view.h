@@ -27,7 +27,6 @@ Q_SIGNALS:
     void loaded();
 
 private:
-    void changeEvent(QEvent* event) override;
     void showRows();
 
     Session* m_session;

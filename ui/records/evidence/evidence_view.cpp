@@ -2,10 +2,10 @@
 
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/text/language_change.h"
 #include "ui/widgets/theme/state_shape.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QJsonObject>
 #include <QPainter>
 
@@ -50,6 +50,7 @@ EvidenceView::EvidenceView(QWidget* parent) : QWidget(parent), m_column(new QVBo
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     hide();
+    onLanguageChange(this, [this] { showLines(); });
 }
 
 void EvidenceView::setEvidence(const QJsonArray& evidence)
@@ -83,13 +84,6 @@ void EvidenceView::showLines()
         connect(link, &Button::clicked, this,
                 [this, item] { Q_EMIT recordWanted(item[u"page"_s].toString(), item[u"recordId"_s].toString()); });
     }
-}
-
-void EvidenceView::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showLines();
 }
 
 } // namespace tekil::ui::evidence

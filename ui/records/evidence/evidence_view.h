@@ -21,7 +21,6 @@ Q_SIGNALS:
     void recordWanted(const QString& pageId, const QString& recordId);
 
 private:
-    void changeEvent(QEvent* event) override;
     void showLines();
 
     QJsonArray m_evidence;

@@ -4,11 +4,11 @@
 #include "ui/shell/appearance.h"
 #include "ui/shell/setup/secrets.h"
 #include "ui/shell/setup/try_payment.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QComboBox>
-#include <QEvent>
 #include <QLineEdit>
 #include <QPainter>
 #include <QScrollArea>
@@ -86,6 +86,7 @@ FirstRunPage::FirstRunPage(EmbeddedEngine* engine, QWidget* parent)
     connect(m_skip, &Button::clicked, this, &FirstRunPage::skip);
     connect(m_next, &Button::clicked, this, &FirstRunPage::next);
     showStep(Workspace);
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void FirstRunPage::buildLayout()
@@ -343,13 +344,6 @@ void FirstRunPage::retranslate()
     m_next->setText(m_step == TestPayment ? tr("Sign in as %1").arg(m_adminLogin)
                     : m_step == Merchant  ? tr("Create")
                                           : tr("Next"));
-}
-
-void FirstRunPage::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 void FirstRunPage::paintEvent(QPaintEvent* /*event*/)

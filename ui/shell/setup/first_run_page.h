@@ -31,7 +31,6 @@ Q_SIGNALS:
 
 protected:
     void paintEvent(QPaintEvent* event) override;
-    void changeEvent(QEvent* event) override;
 
 private:
     // One change of tekil.first_setup, and the form that shows its problems.

@@ -2,11 +2,11 @@
 
 #include "core/base/currency.h"
 #include "ui/widgets/text/amount_reading.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QComboBox>
-#include <QEvent>
 #include <QFileDialog>
 #include <QJsonArray>
 #include <QLineEdit>
@@ -108,6 +108,7 @@ SetupForm::SetupForm(const QStringList& ids, const QJsonObject& initial, QWidget
     for (const QString& id : ids)
         add(id);
     retranslate();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void SetupForm::add(const QString& id)
@@ -311,13 +312,6 @@ void SetupForm::retranslate()
         if (entry.unit)
             entry.unit->setAccessibleName(tr("%1: unit").arg(entry.field.label));
     }
-}
-
-void SetupForm::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
 }
 
 } // namespace tekil::ui

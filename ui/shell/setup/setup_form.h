@@ -33,9 +33,6 @@ public:
 Q_SIGNALS:
     void edited(const QString& id);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     struct Entry {
         QString id;

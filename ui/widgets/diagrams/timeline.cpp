@@ -2,6 +2,7 @@
 #include "ui/widgets/diagrams/timeline.h"
 
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QButtonGroup>
@@ -276,6 +277,12 @@ Timeline::Timeline(QWidget* parent)
     m_rows->setSpacing(0);
     column->addLayout(m_rows);
     m_title->setText(tr("Timeline"));
+    onLanguageChange(this, [this] {
+        m_title->setText(tr("Timeline"));
+        if (!m_groups.isEmpty())
+            setGroups(m_groups);
+        rebuild();
+    });
 }
 
 void Timeline::setGroups(const QVector<TimelineGroup>& groups)
@@ -348,17 +355,6 @@ void Timeline::rebuild()
             rebuild();
         });
         at = end;
-    }
-}
-
-void Timeline::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        m_title->setText(tr("Timeline"));
-        if (!m_groups.isEmpty())
-            setGroups(m_groups);
-        rebuild();
     }
 }
 

@@ -39,9 +39,6 @@ public:
     void setEvents(const QVector<TimelineEvent>& events);
     QString chosenGroup() const { return m_group; }
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void rebuild();
     void choose(const QString& group);

@@ -4,6 +4,7 @@
 #include "ui/widgets/inputs/controls.h"
 #include "ui/widgets/text/day.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QCalendarWidget>
 #include <QKeyEvent>
@@ -59,6 +60,10 @@ DayField::DayField(QWidget* parent)
     setTextMargins(0, 0, px(22), 0);
     setAccessibleDescription(tr("Type a date, or press Down for a calendar."));
     connect(m_button, &IconButton::clicked, this, &DayField::openCalendar);
+    onLanguageChange(this, [this] {
+        m_button->setIcon(Icon::Calendar, tr("Open calendar"));
+        setAccessibleDescription(tr("Type a date, or press Down for a calendar."));
+    });
 }
 
 QDate DayField::day() const
@@ -112,15 +117,6 @@ void DayField::resizeEvent(QResizeEvent* event)
     QLineEdit::resizeEvent(event);
     const int side = px(24);
     m_button->setGeometry(width() - side - px(2), (height() - side) / 2, side, side);
-}
-
-void DayField::changeEvent(QEvent* event)
-{
-    QLineEdit::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    m_button->setIcon(Icon::Calendar, tr("Open calendar"));
-    setAccessibleDescription(tr("Type a date, or press Down for a calendar."));
 }
 
 } // namespace tekil::ui

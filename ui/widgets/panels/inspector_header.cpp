@@ -2,9 +2,9 @@
 #include "ui/widgets/panels/inspector_header.h"
 
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
 
 #include <QClipboard>
-#include <QEvent>
 #include <QGridLayout>
 #include <QGuiApplication>
 #include <QPainter>
@@ -67,6 +67,11 @@ InspectorHeader::InspectorHeader(QWidget* parent)
     connect(m_open, &IconButton::clicked, this, &InspectorHeader::openRequested);
     connect(m_close, &IconButton::clicked, this, &InspectorHeader::closeRequested);
     retranslate();
+    onLanguageChange(this, [this] {
+        retranslate();
+        showAmount();
+        setAge(m_head.age);
+    });
 }
 
 void InspectorHeader::setHead(const InspectorHead& head)
@@ -130,16 +135,6 @@ void InspectorHeader::paintEvent(QPaintEvent*)
     const int word = QFontMetrics(faceFont(Face::Block, QFont::Bold)).horizontalAdvance(m_head.status);
     drawShape(painter, QRect(line.left() + px(24) + word + px(8), line.center().y() - size / 2 + 1, size, size),
               Shape::Waiting, Strength::Subject, t);
-}
-
-void InspectorHeader::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-        showAmount();
-        setAge(m_head.age);
-    }
 }
 
 } // namespace tekil::ui
