@@ -3,11 +3,11 @@
 
 #include "ui/inbox/inbox_page.h"
 #include "ui/insights/insights_page.h"
-#include "ui/insights/period_picker.h"
 #include "ui/metrics/metrics_page.h"
 #include "ui/pages/all_pages.h"
 #include "ui/payments/payments_page.h"
 #include "ui/record/record_page.h"
+#include "ui/records/days/period_picker.h"
 #include "ui/shell/find_box.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/inputs/field.h"
