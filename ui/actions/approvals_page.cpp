@@ -5,7 +5,6 @@
 #include "sql_console.h"
 #include "ui/actions/request_export.h"
 #include "ui/actions/request_list.h"
-#include "ui/db/problem.h"
 #include "ui/db/short_list_source.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/request_store.h"

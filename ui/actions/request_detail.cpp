@@ -24,7 +24,6 @@
 #include <QLocale>
 #include <QPainter>
 #include <QScrollArea>
-#include <QStackedWidget>
 
 #include <tuple>
 
@@ -150,17 +149,6 @@ protected:
     }
 };
 
-void clearLayout(QLayout* layout)
-{
-    while (QLayoutItem* item = layout->takeAt(0)) {
-        if (item->widget())
-            item->widget()->deleteLater();
-        if (item->layout())
-            clearLayout(item->layout());
-        delete item;
-    }
-}
-
 Label* wrapped(const QString& text, Face face = Face::Second, QFont::Weight weight = QFont::Normal,
                Ink ink = Ink::First)
 {
@@ -217,9 +205,7 @@ QString shortHash(const QString& hash)
 } // namespace
 
 RequestDetail::RequestDetail(Session* session, QWidget* parent)
-    : DetailView(parent), m_session(session), m_stack(new QStackedWidget),
-      m_nothing(new Label({}, Face::Body, QFont::Bold)),
-      m_nothingWay(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_state(new ShapeLabel),
+    : RecordPane(parent), m_session(session), m_state(new ShapeLabel),
       m_number(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
       m_expiry(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_sentence(wrapped({}, Face::Title, QFont::Bold)), m_marks(new QHBoxLayout),
@@ -244,23 +230,7 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
 
 void RequestDetail::build()
 {
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(1, 0, 0, 0);
-    whole->addWidget(m_stack);
-    auto* empty = new QWidget;
-    auto* emptyColumn = new QVBoxLayout(empty);
-    emptyColumn->addStretch(1);
-    for (Label* line : {m_nothing, m_nothingWay}) {
-        line->setAlignment(Qt::AlignCenter);
-        line->setWordWrap(true);
-        emptyColumn->addWidget(line);
-    }
-    emptyColumn->addStretch(2);
-    m_stack->addWidget(empty);
-    auto* body = new QWidget;
-    auto* column = new QVBoxLayout(body);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout* column = body();
     column->addWidget(buildHead());
     for (MessageBand* band : {m_failure, m_changed, m_warnings}) {
         band->hide();
@@ -270,7 +240,6 @@ void RequestDetail::build()
     m_act->hide();
     column->addWidget(m_act);
     column->addWidget(buildFooter());
-    m_stack->addWidget(body);
 }
 
 QWidget* RequestDetail::buildHead()
@@ -338,15 +307,7 @@ QWidget* RequestDetail::buildMiddle()
     sideColumn->addLayout(m_side);
     sideColumn->addStretch(1);
     columns->addWidget(side);
-    auto* area = new QScrollArea;
-    area->setWidget(content);
-    area->setWidgetResizable(true);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    content->setAutoFillBackground(false);
-    area->viewport()->setAutoFillBackground(false);
-    return area;
+    return scrolled(content);
 }
 
 QWidget* RequestDetail::buildFooter()
@@ -426,9 +387,7 @@ void RequestDetail::connectParts()
 void RequestDetail::showNothing(const QString& what, const QString& wayOut)
 {
     m_record.reset();
-    m_nothing->setText(what);
-    m_nothingWay->setText(wayOut);
-    m_stack->setCurrentIndex(0);
+    showNotice(what, wayOut);
 }
 
 void RequestDetail::open(const QString& requestId)
@@ -495,7 +454,7 @@ RequestHead RequestDetail::currentHead() const
 
 void RequestDetail::showRecord()
 {
-    m_stack->setCurrentIndex(1);
+    showBody();
     m_sentence->setText(effectSentence(currentHead()));
     m_found->setEvidence(m_record->found);
     m_bulk->setVisible(isBulk(m_record->head.kind));
@@ -801,16 +760,6 @@ void RequestDetail::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
     refresh();
-}
-
-void RequestDetail::paintEvent(QPaintEvent*)
-{
-    QPainter painter(this);
-    const Tokens& t = tokensFor(this);
-    painter.fillRect(rect(), t.base);
-    if (!t.current && m_record)
-        drawHatch(painter, rect(), t);
-    drawHairline(painter, rect(), Qt::LeftEdge, t.lineStrong);
 }
 
 } // namespace tekil::ui::actions

@@ -3,19 +3,16 @@
 #pragma once
 
 #include "ui/db/acts.h"
-#include "ui/lists/detail_view.h"
+#include "ui/lists/record_pane.h"
 #include "ui/records/actions/action_record.h"
 #include "ui/widgets/inputs/controls.h"
 #include "ui/widgets/theme/state_shape.h"
 
 class QBoxLayout;
-class QStackedWidget;
-class QVBoxLayout;
 
 namespace tekil::ui {
 class ChangeTable;
 class FactsList;
-class MessageBand;
 class PostingTable;
 } // namespace tekil::ui
 
@@ -32,7 +29,7 @@ namespace tekil::ui::actions {
 class BulkView;
 class ShapeLabel;
 
-class RequestDetail : public DetailView {
+class RequestDetail : public RecordPane {
     Q_OBJECT
 public:
     explicit RequestDetail(Session* session, QWidget* parent = nullptr);
@@ -65,7 +62,6 @@ Q_SIGNALS:
     void refusedUnseen(const QString& requestId, const tekil::ui::ActState& state);
 
 protected:
-    void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
@@ -102,8 +98,6 @@ private:
     QString m_openAct; // an act of this request that is under way
     std::pair<QString, int> m_decided; // the request and version that were last decided here
 
-    QStackedWidget* m_stack;
-    Label *m_nothing, *m_nothingWay;
     ShapeLabel* m_state;
     Label *m_number, *m_expiry, *m_sentence;
     QBoxLayout* m_marks;

@@ -3,7 +3,6 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
-#include "ui/widgets/theme/icons.h"
 
 #include <QFontMetrics>
 #include <QPainter>

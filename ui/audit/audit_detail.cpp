@@ -136,10 +136,7 @@ void AuditDetail::addLine(const QString& name, const QStringList& values, bool i
 void AuditDetail::showEntry(const Row& entry)
 {
     constexpr int kMostLines = 200;
-    while (const QLayoutItem* item = m_grid->takeAt(0)) {
-        delete item->widget();
-        delete item;
-    }
+    clearLayout(m_grid);
     m_lines = 0;
     const bool isSealed = !entry.isNull(Number);
     head()->setFace({isSealed ? StateWord{Shape::Completed, tr("Sealed"), {}}

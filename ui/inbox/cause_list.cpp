@@ -1,6 +1,7 @@
 // Rows whose sums stand right, as in the table below them.
 #include "ui/inbox/cause_list.h"
 
+#include "ui/lists/record_pane.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/widgets/inputs/controls.h"
 #include "ui/widgets/text/format.h"
@@ -112,18 +113,14 @@ QString causeSentence(const Cause& cause, std::int64_t nowUs)
 }
 
 CauseList::CauseList(QWidget* parent)
-    : QWidget(parent), m_content(new QWidget), m_column(new QVBoxLayout(m_content)), m_area(new QScrollArea)
+    : QWidget(parent), m_content(new QWidget), m_column(new QVBoxLayout(m_content)),
+      m_area(RecordPane::scrolled(m_content))
 {
     auto* whole = new QVBoxLayout(this);
     whole->setContentsMargins(0, 0, 0, 0);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     m_column->addStretch(1);
-    m_area->setWidget(m_content);
-    m_area->setWidgetResizable(true);
-    m_area->setFrameShape(QFrame::NoFrame);
-    m_area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_area->setFocusPolicy(Qt::NoFocus);
     whole->addWidget(m_area);
     QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     policy.setRetainSizeWhenHidden(true);

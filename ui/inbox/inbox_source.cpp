@@ -3,13 +3,10 @@
 #include "sql_console.h"
 #include "ui/inbox/inbox_filter.h"
 #include "ui/records/payments/desk_standing.h"
-#include "ui/records/payments/payment_words.h"
 #include "ui/records/recovery/work_text.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/moment.h"
-
-#include <QCoreApplication>
 
 namespace tekil::ui::inbox {
 
@@ -178,7 +175,8 @@ RecordRow InboxSource::rowOf(const Row& row) const
                     hasAmount ? QVariant::fromValue(amount) : QVariant(),
                     hasAmount ? QVariant(amount.currency) : QVariant(),
                     recovery::itemKindText(item[u"kind"].toString()),
-                    field(u"reference"),
+                    item[u"kind"] == u"case"_s && field(u"reference").isNull() ? QVariant(record.id.section(u'/', 1))
+                                                                               : field(u"reference"),
                     text(recovery::itemCauseText(item)),
                     timeOrNothing(details[u"deadline_us"].toInteger()),
                     text(payments::takerWords(standing.takenBy, standing.isTakerAway)),

@@ -99,11 +99,9 @@ void CheckLine::paintEvent(QPaintEvent*)
 }
 
 AccountDetail::AccountDetail(Session* session, QWidget* parent)
-    : DetailView(parent), m_session(session), m_source(new EntrySource(session, this)), m_body(new QWidget),
-      m_notice(new QWidget), m_tablePlace(new QWidget), m_holdsPlace(new QWidget), m_legsPanel(nullptr),
-      m_noticeWhat(new Label({}, Face::Body, QFont::Bold)),
-      m_noticeWay(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_id(new Label({}, Face::Title, QFont::Bold)), m_headline(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
+    : RecordPane(parent), m_session(session), m_source(new EntrySource(session, this)), m_tablePlace(new QWidget),
+      m_holdsPlace(new QWidget), m_legsPanel(nullptr), m_id(new Label({}, Face::Title, QFont::Bold)),
+      m_headline(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
       m_marks(new Label({}, Face::Second, QFont::DemiBold)), m_holdsTitle(new Label({}, Face::Body, QFont::Bold)),
       m_holdsScope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_ledgerTitle(new Label({}, Face::Body, QFont::Bold)),
@@ -122,7 +120,7 @@ AccountDetail::AccountDetail(Session* session, QWidget* parent)
     connect(m_toOther, &Button::clicked, this,
             [this] { Q_EMIT recordWanted(u"accounts"_s, QString::number(m_other)); });
     retranslate();
-    showNotice(tr("No account selected."), tr("Select one in the list, or search with Ctrl+K."));
+    showNothing(tr("No account selected."), tr("Select one in the list, or search with Ctrl+K."));
 }
 
 AccountDetail::~AccountDetail()
@@ -133,21 +131,7 @@ AccountDetail::~AccountDetail()
 
 void AccountDetail::build()
 {
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(1, 0, 0, 0);
-    whole->setSpacing(0);
-    auto* noticeColumn = new QVBoxLayout(m_notice);
-    noticeColumn->setContentsMargins(px(24), px(24), px(24), px(24));
-    noticeColumn->addStretch(1);
-    for (Label* line : {m_noticeWhat, m_noticeWay}) {
-        line->setAlignment(Qt::AlignCenter);
-        line->setWordWrap(true);
-        noticeColumn->addWidget(line);
-    }
-    noticeColumn->addStretch(2);
-    auto* column = new QVBoxLayout(m_body);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout* column = body();
     const auto row = [&](std::initializer_list<Label*> labels, int above, int below) {
         auto* line = new QHBoxLayout;
         line->setContentsMargins(px(16), px(above), px(16), px(below));
@@ -189,8 +173,6 @@ void AccountDetail::build()
     m_legsPanel = buildLegs();
     column->addWidget(m_legsPanel);
     column->addWidget(m_check);
-    whole->addWidget(m_notice, 1);
-    whole->addWidget(m_body, 1);
 }
 
 QWidget* AccountDetail::buildLegs()
@@ -272,7 +254,7 @@ void AccountDetail::open(std::int64_t accountId)
     m_wanted = accountId;
     m_record.reset();
     hideLegs();
-    showNotice(tr("Loading account %1").arg(accountId), {});
+    showNothing(tr("Loading account %1").arg(accountId), {});
     const LedgerScope scope{m_wanted, m_untilUs};
     m_model->startOver({scope.text(), m_table->sortColumn(), m_table->sortOrder()});
     ask();
@@ -316,7 +298,7 @@ void AccountDetail::answer(std::int64_t accountId, const Answer& got)
             return; // the window says so, and it is read again when the connection is back
         const Problem problem = problemOf(*got.error);
         if (!m_record)
-            return showNotice(problem.what, problem.whatToDo + u' ' + problem.code);
+            return showNothing(problem.what, problem.whatToDo + u' ' + problem.code);
         m_failure->setText(problem.what, problem.whatToDo + u' ' + problem.code);
         m_failure->show();
         return;
@@ -325,40 +307,21 @@ void AccountDetail::answer(std::int64_t accountId, const Answer& got)
     std::optional<AccountRecord> read = recordOf(got.rows);
     if (!read) {
         m_record.reset();
-        return showNotice(tr("Account %1 not found.").arg(accountId), tr("Select one in the list."));
+        return showNothing(tr("Account %1 not found.").arg(accountId), tr("Select one in the list."));
     }
     m_record = std::move(read);
     showRecord();
 }
 
-void AccountDetail::showNotice(const QString& what, const QString& wayOut)
+void AccountDetail::showNothing(const QString& what, const QString& wayOut)
 {
-    m_noticeWhat->setText(what);
-    m_noticeWay->setText(wayOut);
-    m_notice->setVisible(true);
-    m_body->setVisible(false);
+    showNotice(what, wayOut);
     Q_EMIT changed();
-}
-
-QString AccountDetail::headline() const
-{
-    return m_headline->text();
-}
-
-QString AccountDetail::marks() const
-{
-    return m_marks->text();
-}
-
-QString AccountDetail::asOfSentence() const
-{
-    return m_ledgerScope->text();
 }
 
 void AccountDetail::showRecord()
 {
-    m_notice->setVisible(false);
-    m_body->setVisible(true);
+    showBody();
     m_id->setText(QString::number(m_record->id));
     m_headline->setText(headlineOf(*m_record));
     m_headline->setToolTip(m_headline->text());
@@ -523,7 +486,7 @@ void AccountDetail::changeEvent(QEvent* event)
     m_held->relabel();
     retranslate();
     if (m_wanted == 0)
-        return showNotice(tr("No account selected."), tr("Select one in the list, or search with Ctrl+K."));
+        return showNothing(tr("No account selected."), tr("Select one in the list, or search with Ctrl+K."));
     m_model->refresh(); // rows say some things in words; the old ones stay until the new are there
     if (m_record)
         showRecord();
@@ -536,14 +499,6 @@ void AccountDetail::resizeEvent(QResizeEvent* event)
     QWidget::resizeEvent(event);
     if (m_record)
         showHolds();
-}
-
-void AccountDetail::paintEvent(QPaintEvent*)
-{
-    QPainter painter(this);
-    const Tokens& t = tokensFor(this);
-    painter.fillRect(rect(), t.base);
-    drawHairline(painter, rect(), Qt::LeftEdge, t.lineStrong);
 }
 
 } // namespace tekil::ui::ledger

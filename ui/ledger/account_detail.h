@@ -3,21 +3,16 @@
 
 #include "ui/db/session.h"
 #include "ui/ledger/account_record.h"
-#include "ui/lists/detail_view.h"
+#include "ui/lists/record_pane.h"
 #include "ui/widgets/tables/record_model.h"
 
 #include <QTimer>
-#include <QWidget>
 
 namespace tekil::ui {
-class Button;
 class EntriesBlock;
 class Field;
 class KeysetModel;
-class Label;
-class MessageBand;
 class RecordTable;
-class TableNotice;
 } // namespace tekil::ui
 
 namespace tekil::ui::ledger {
@@ -28,7 +23,7 @@ class CheckLine;
 class EntrySource;
 class ReservationModel;
 
-class AccountDetail : public DetailView {
+class AccountDetail : public RecordPane {
     Q_OBJECT
 public:
     explicit AccountDetail(Session* session, QWidget* parent = nullptr);
@@ -49,9 +44,9 @@ public:
     RecordTable* reservations() const { return m_holds; }
     KeysetModel* entries() const { return m_model; }
     Field* asOfField() const { return m_asOf; }
-    QString headline() const;
-    QString marks() const;
-    QString asOfSentence() const;
+    QString headline() const { return m_headline->text(); }
+    QString marks() const { return m_marks->text(); }
+    QString asOfSentence() const { return m_ledgerScope->text(); }
     CheckLine* check() const { return m_check; }
     Button* paymentButton() const { return m_toPayment; }
     Button* otherButton() const { return m_toOther; }
@@ -59,7 +54,6 @@ public:
 
 protected:
     void changeEvent(QEvent* event) override;
-    void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
@@ -69,7 +63,7 @@ private:
     void exportEntries();
     void ask();
     void answer(std::int64_t accountId, const Answer& got);
-    void showNotice(const QString& what, const QString& wayOut);
+    void showNothing(const QString& what, const QString& wayOut);
     void showRecord();
     void showHolds();
     void showAsOf();
@@ -85,9 +79,8 @@ private:
     KeysetModel* m_model = nullptr;
     ReservationModel* m_held = nullptr;
     RecordTable *m_table = nullptr, *m_holds = nullptr;
-    QWidget *m_body, *m_notice, *m_tablePlace, *m_holdsPlace, *m_legsPanel;
-    Label *m_noticeWhat, *m_noticeWay, *m_id, *m_headline, *m_marks, *m_holdsTitle, *m_holdsScope, *m_ledgerTitle,
-        *m_ledgerScope;
+    QWidget *m_tablePlace, *m_holdsPlace, *m_legsPanel;
+    Label *m_id, *m_headline, *m_marks, *m_holdsTitle, *m_holdsScope, *m_ledgerTitle, *m_ledgerScope;
     MessageBand* m_failure;
     BalanceBlock* m_balance;
     BalanceChart* m_chart;

@@ -4,7 +4,6 @@
 #include "sql_console.h"
 #include "ui/records/payments/payment_cost.h"
 #include "ui/records/payments/payment_filter.h"
-#include "ui/records/payments/payment_words.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>

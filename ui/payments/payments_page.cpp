@@ -5,7 +5,6 @@
 #include "ui/records/payments/key_history_dialog.h"
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/records/payments/payment_syntax.h"
-#include "ui/records/payments/payment_words.h"
 #include "ui/widgets/text/refusal_text.h"
 
 #include <QRegularExpression>

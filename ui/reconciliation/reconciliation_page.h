@@ -54,7 +54,6 @@ public:
     FilesPanel* files() const { return m_files; }
     ProfilesPanel* profiles() const { return m_profiles; }
     ImportPanel* imports() const { return m_import; }
-    Button* importButton() const { return m_toImport; }
 
 protected:
     void showEvent(QShowEvent* event) override;

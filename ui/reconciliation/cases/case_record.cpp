@@ -4,7 +4,6 @@
 #include "sql_console.h"
 #include "ui/db/list_query.h"
 
-#include <QCoreApplication>
 #include <QJsonDocument>
 
 namespace tekil::ui::reconciliation {
@@ -14,10 +13,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace sqlRoom = sql::console::reconciliation;
 
 namespace {
-
-struct Words {
-    Q_DECLARE_TR_FUNCTIONS(CaseActs)
-};
 
 std::optional<Amount> amountIn(const Row& row, int minor, int currency, int exponent)
 {

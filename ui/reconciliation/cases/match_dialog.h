@@ -47,7 +47,6 @@ class MatchDialog : public FormDialog {
 public:
     MatchDialog(Session* session, const CaseRecord& about, QWidget* over);
     ~MatchDialog() override;
-    Field* findField() const { return m_find; }
     RecordTable* table() const { return m_table; }
 
 Q_SIGNALS:

@@ -10,7 +10,6 @@
 #include "ui/widgets/panels/facts_list.h"
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
-#include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
 

@@ -53,7 +53,6 @@ public:
     MessageBand* band() const { return m_band; }
     ActionBar* acts() const { return m_acts; }
     QComboBox* providerField() const { return m_provider; }
-    QComboBox* profileField() const { return m_profile; }
     QComboBox* sheetField() const { return m_sheet; }
     RecordTable* table() const { return m_table; }
     ScopeChips* parts() const { return m_parts; }

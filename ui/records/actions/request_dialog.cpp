@@ -589,10 +589,7 @@ void RequestDialog::chooseFile()
 
 void RequestDialog::showFiles()
 {
-    while (QLayoutItem* item = m_fileRows->takeAt(0)) {
-        item->widget()->deleteLater();
-        delete item;
-    }
+    clearLayout(m_fileRows);
     for (const File& file : std::as_const(m_files)) {
         const QString text = file.name + u", "_s + (file.sha256.isEmpty() ? tr("uploading…") : sizeWords(file.bytes));
         auto* row = new FileRow(text, tr("Remove %1").arg(file.name));

@@ -129,15 +129,6 @@ QString totalText(const QString& minor, int exponent)
                 : minor.left(minor.size() - exponent) + (exponent > 0 ? u"."_s : QString()) + minor.right(exponent);
 }
 
-QString differenceText(const BooksTotal& total)
-{
-    bool one = false, other = false;
-    const qlonglong credit = total.credit.toLongLong(&one), debit = total.debit.toLongLong(&other);
-    if (one && other)
-        return formatter().amount(credit - debit, total.exponent);
-    return total.credit == total.debit ? formatter().amount(0, total.exponent) : u"≠"_s;
-}
-
 QString engineWord(EngineState state)
 {
     switch (state) {

@@ -25,8 +25,6 @@ QString booksDetail(const Reading& reading, std::int64_t nowUs);
 QString problemText(const BooksProblem& problem);
 // Minor units of any length with the currency's decimals.
 QString totalText(const QString& minor, int exponent);
-// Whether the two sides are one sum, and what they differ by.
-QString differenceText(const BooksTotal& total);
 
 QString engineWord(EngineState state);
 QString engineAge(const EngineRow& engine, std::int64_t nowUs);

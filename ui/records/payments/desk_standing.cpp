@@ -4,7 +4,6 @@
 #include "ui/db/list_query.h"
 #include "ui/records/payments/payment_record.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/widgets/text/format.h"
 #include "ui/widgets/text/moment.h"
 
 #include <QCoreApplication>

@@ -16,10 +16,7 @@ NotesBlock::NotesBlock(QWidget* parent) : QWidget(parent), m_column(new QVBoxLay
 
 void NotesBlock::setNotes(const QVector<DeskNote>& notes)
 {
-    while (QLayoutItem* item = m_column->takeAt(0)) {
-        delete item->widget();
-        delete item;
-    }
+    clearLayout(m_column);
     setVisible(!notes.isEmpty());
     setAccessibleName(tr("Notes"));
     m_column->addWidget(new Label(tr("Notes"), Face::Body, QFont::Bold));

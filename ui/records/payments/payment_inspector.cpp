@@ -20,7 +20,6 @@
 #include <QEvent>
 #include <QGuiApplication>
 #include <QJsonDocument>
-#include <QPainter>
 #include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QShortcut>
@@ -53,15 +52,6 @@ QWidget* bodyBlock(const QString& text, const QString& name)
     const int lines = std::min(view->document()->blockCount(), 14);
     view->setFixedHeight(lines * QFontMetrics(view->font()).lineSpacing() + px(14));
     return view;
-}
-
-void clearColumn(QVBoxLayout* column)
-{
-    while (QLayoutItem* item = column->takeAt(0)) {
-        if (item->widget())
-            item->widget()->deleteLater();
-        delete item;
-    }
 }
 
 // The case that the band shows: that of an extra charge, else the newest.
@@ -404,7 +394,7 @@ void PaymentInspector::showInvoice(const PaymentRecord& record)
 
 void PaymentInspector::showRequest(const PaymentRecord& record)
 {
-    clearColumn(m_requestColumn);
+    clearLayout(m_requestColumn);
     m_requestColumn->addWidget(blockTitle(tr("Merchant's request")));
     auto* facts = new FactsList;
     facts->setFacts(requestFactsOf(record));
@@ -417,7 +407,7 @@ void PaymentInspector::showRequest(const PaymentRecord& record)
 
 void PaymentInspector::showAttempts(const PaymentRecord& record)
 {
-    clearColumn(m_attemptsColumn);
+    clearLayout(m_attemptsColumn);
     if (record.attempts.isEmpty())
         m_attemptsColumn->addWidget(
             new Label(tr("No request has been sent to a provider."), Face::Second, QFont::Normal, Ink::Second));
@@ -495,16 +485,6 @@ void PaymentInspector::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
     refresh();
-}
-
-void PaymentInspector::paintEvent(QPaintEvent*)
-{
-    QPainter painter(this);
-    const Tokens& t = tokensFor(this);
-    painter.fillRect(rect(), t.base);
-    if (!t.current && m_record)
-        drawHatch(painter, QRectF(m_pages->geometry()).translated(m_pages->parentWidget()->pos()), t);
-    drawHairline(painter, rect(), Qt::LeftEdge, t.lineStrong);
 }
 
 } // namespace tekil::ui::payments

@@ -22,7 +22,6 @@ public:
 
     Step step() const { return m_step; }
     Button* nextButton() const { return m_next; }
-    Button* skipButton() const { return m_skip; }
     MessageBand* band() const { return m_band; }
 
 Q_SIGNALS:

@@ -37,7 +37,6 @@ public:
     explicit Timeline(QWidget* parent = nullptr);
     void setGroups(const QVector<TimelineGroup>& groups); // "All" stands before them
     void setEvents(const QVector<TimelineEvent>& events);
-    QString chosenGroup() const { return m_group; }
 
 private:
     void rebuild();

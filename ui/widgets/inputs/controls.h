@@ -75,6 +75,9 @@ private:
     mutable QHash<int, int> m_heights; // by width
 };
 
+// Removes every item. The widgets are hidden at once and deleted later, because one may be handling a click.
+void clearLayout(QLayout* layout);
+
 // Escapes a tooltip that Qt would otherwise render as HTML.
 QString plainToolTip(const QString& text);
 

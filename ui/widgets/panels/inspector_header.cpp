@@ -59,10 +59,7 @@ InspectorHeader::InspectorHeader(QWidget* parent)
     m_amount->setSelectable();
     m_id->setSelectable();
 
-    connect(m_copyId, &IconButton::clicked, this, [this] {
-        QGuiApplication::clipboard()->setText(m_head.id);
-        Q_EMIT copyIdRequested(m_head.id);
-    });
+    connect(m_copyId, &IconButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_head.id); });
     connect(m_copy, &IconButton::clicked, this, &InspectorHeader::copyRequested);
     connect(m_open, &IconButton::clicked, this, &InspectorHeader::openRequested);
     connect(m_close, &IconButton::clicked, this, &InspectorHeader::closeRequested);

@@ -28,7 +28,6 @@ public:
     void setInOwnWindow(bool own); // then there is nothing to open or close here
 
 Q_SIGNALS:
-    void copyIdRequested(const QString& id); // already on the clipboard
     void copyRequested();
     void openRequested();
     void closeRequested();

@@ -64,11 +64,6 @@ bool ChangeMarks::isMarked(const QString& recordId, int column) const
     return !m_until.isEmpty() && m_until.contains(recordId + u'/' + QString::number(column));
 }
 
-void ChangeMarks::clear()
-{
-    m_until.clear();
-}
-
 int leftPadding(const QHeaderView& header, int logicalIndex)
 {
     return header.visualIndex(logicalIndex) == 0 ? px(16) : px(8);

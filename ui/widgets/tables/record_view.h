@@ -22,7 +22,6 @@ public:
     explicit ChangeMarks(QObject* parent);
     void mark(const QString& recordId, int column);
     bool isMarked(const QString& recordId, int column) const;
-    void clear();
 
 Q_SIGNALS:
     void changed();
@@ -95,7 +94,6 @@ Q_SIGNALS:
     void activatedRow(int row);
     void windowRow(int row); // Ctrl+Enter: in a window of its own
     void copyRequested(bool withHeader);
-    void scrolledByKey();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
