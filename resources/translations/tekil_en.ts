@@ -488,13 +488,6 @@
             <numerusform>%n items</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n items in total</source>
-        <translation>
-            <numerusform>%n item in total</numerusform>
-            <numerusform>%n items in total</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>tekil::ui::ledger::EntrySource</name>
@@ -544,26 +537,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::reconciliation::CasesPanel</name>
-    <message numerus="yes">
-        <source>%n cases in total</source>
-        <translation>
-            <numerusform>%n case in total</numerusform>
-            <numerusform>%n cases in total</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::reconciliation::FilesPanel</name>
-    <message numerus="yes">
-        <source>%n files in total</source>
-        <translation>
-            <numerusform>%n file in total</numerusform>
-            <numerusform>%n files in total</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::reconciliation::ImportPanel</name>
     <message numerus="yes">
         <source>Import %n lines</source>
@@ -581,36 +554,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::reconciliation::PayoutsPanel</name>
-    <message numerus="yes">
-        <source>%n payouts in total</source>
-        <translation>
-            <numerusform>%n payout in total</numerusform>
-            <numerusform>%n payouts in total</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::reconciliation::ProfilesPanel</name>
-    <message numerus="yes">
-        <source>%n profiles</source>
-        <translation>
-            <numerusform>%n profile</numerusform>
-            <numerusform>%n profiles</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::reconciliation::ProposalsPanel</name>
-    <message numerus="yes">
-        <source>%n suggestions</source>
-        <translation>
-            <numerusform>%n suggestion</numerusform>
-            <numerusform>%n suggestions</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::reconciliation::ReconciliationPage</name>
     <message numerus="yes">
         <source>Drop to import %n files</source>
@@ -624,16 +567,6 @@
         <translation>
             <numerusform>%n open case</numerusform>
             <numerusform>%n open cases</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::transactions::DisputesPage</name>
-    <message numerus="yes">
-        <source>%n disputes in total</source>
-        <translation>
-            <numerusform>%n dispute in total</numerusform>
-            <numerusform>%n disputes in total</numerusform>
         </translation>
     </message>
 </context>

@@ -3269,29 +3269,6 @@
     </message>
 </context>
 <context>
-    <name>CaseActs</name>
-    <message>
-        <source>assign %1 to me</source>
-        <comment>a case</comment>
-        <translation>üzerine alma (%1)</translation>
-    </message>
-    <message>
-        <source>unassign %1</source>
-        <comment>a case</comment>
-        <translation>atamayı kaldırma (%1)</translation>
-    </message>
-    <message>
-        <source>reassign %1 to %2</source>
-        <comment>a case, a person</comment>
-        <translation>%2 operatörüne atama (%1)</translation>
-    </message>
-    <message>
-        <source>add a note to %1</source>
-        <comment>a case</comment>
-        <translation>not ekleme (%1)</translation>
-    </message>
-</context>
-<context>
     <name>CaseColumns</name>
     <message>
         <source>Age</source>
@@ -4050,29 +4027,6 @@
     <message>
         <source>not authenticated</source>
         <translation>kimliği doğrulanmadı</translation>
-    </message>
-</context>
-<context>
-    <name>ClearingColumns</name>
-    <message>
-        <source>Item</source>
-        <translation>Kalem</translation>
-    </message>
-    <message>
-        <source>Age</source>
-        <translation>Süre</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
     </message>
 </context>
 <context>
@@ -5607,61 +5561,6 @@
         <source>+%1 more</source>
         <comment>currencies</comment>
         <translation>+%1 daha</translation>
-    </message>
-</context>
-<context>
-    <name>FileColumns</name>
-    <message>
-        <source>File</source>
-        <translation>Dosya</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Read</source>
-        <translation>Okunan</translation>
-    </message>
-    <message>
-        <source>Cases</source>
-        <translation>Vaka</translation>
-    </message>
-    <message>
-        <source>Difference</source>
-        <translation>Fark</translation>
-    </message>
-    <message>
-        <source>Age</source>
-        <translation>Süre</translation>
-    </message>
-    <message>
-        <source>Imported by</source>
-        <translation>İçe aktaran</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>Date</source>
-        <translation>Tarih</translation>
-    </message>
-    <message>
-        <source>Matched</source>
-        <translation>Eşleşen</translation>
-    </message>
-    <message>
-        <source>Validation</source>
-        <translation>Doğrulama</translation>
-    </message>
-    <message>
-        <source>Lines</source>
-        <translation>Satırlar</translation>
-    </message>
-    <message>
-        <source>%1 of %2 lines</source>
-        <translation>%1 / %2 satır</translation>
     </message>
 </context>
 <context>
@@ -8684,41 +8583,6 @@
     <message>
         <source>Other payment of this invoice: %1, %2</source>
         <translation>Bu faturanın diğer ödemesi: %1, %2</translation>
-    </message>
-</context>
-<context>
-    <name>PayoutColumns</name>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
-    </message>
-    <message>
-        <source>Merchant no.</source>
-        <translation>İşyeri no</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>Received</source>
-        <translation>Hesaba geçen</translation>
-    </message>
-    <message>
-        <source>Source file</source>
-        <translation>Kaynak dosya</translation>
-    </message>
-    <message>
-        <source>Date</source>
-        <translation>Tarih</translation>
     </message>
 </context>
 <context>
@@ -13603,6 +13467,15 @@
         <source>Not connected. Actions are unavailable.</source>
         <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a list, its rows</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 or more</source>
+        <translation>%1: en az %2</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::ListSource</name>
@@ -14031,6 +13904,17 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::RecordInspector</name>
+    <message>
+        <source>Not connected. Actions are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
+    </message>
+    <message>
+        <source>A request is already pending approval.</source>
+        <translation>Zaten onay bekleyen bir talep var.</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::RecordModel</name>
     <message>
         <source>%1: %2</source>
@@ -14040,6 +13924,13 @@
     <message>
         <source>request pending approval</source>
         <translation>onay bekleyen talep var</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::RecordPane</name>
+    <message>
+        <source>Show request</source>
+        <translation>Talebi göster</translation>
     </message>
 </context>
 <context>
@@ -15624,10 +15515,6 @@
         <translation>Talebi aç</translation>
     </message>
     <message>
-        <source>Open payment</source>
-        <translation>Ödemeyi aç</translation>
-    </message>
-    <message>
         <source>Hide raw fields</source>
         <translation>Ham alanları gizle</translation>
     </message>
@@ -15649,14 +15536,6 @@
     <message>
         <source>Clear filter</source>
         <translation>Filtreyi temizle</translation>
-    </message>
-    <message>
-        <source>Entries: %1</source>
-        <translation>%1 kayıt</translation>
-    </message>
-    <message>
-        <source>Entries: more than %1</source>
-        <translation>En az %1 kayıt</translation>
     </message>
     <message>
         <source>Verify ledger</source>
@@ -16067,10 +15946,6 @@
         <translation>Veritabanı sunucusunun saatini kontrol edin.</translation>
     </message>
     <message>
-        <source>Days: %1</source>
-        <translation>Gün: %1</translation>
-    </message>
-    <message>
         <source>Day close</source>
         <translation>Gün sonu</translation>
     </message>
@@ -16197,14 +16072,6 @@
     <message>
         <source>Choose an earlier time to see more.</source>
         <translation>Daha fazlası için daha erken bir zaman seçin.</translation>
-    </message>
-    <message>
-        <source>Items: %1</source>
-        <translation>Kayıt: %1</translation>
-    </message>
-    <message>
-        <source>Items: %1 or more</source>
-        <translation>Kayıt: en az %1</translation>
     </message>
     <message>
         <source>Still waiting</source>
@@ -16509,16 +16376,6 @@
         <translation>
             <numerusform>%n iş</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n items in total</source>
-        <translation>
-            <numerusform>Toplam %n iş</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 or more items</source>
-        <translation>%1 veya daha fazla iş</translation>
     </message>
     <message>
         <source>field:value, for example kind:refund or amount&gt;%1</source>
@@ -17153,10 +17010,6 @@
     <message>
         <source>Payload</source>
         <translation>İçerik</translation>
-    </message>
-    <message>
-        <source>Open payment</source>
-        <translation>Ödemeyi aç</translation>
     </message>
     <message>
         <source>Select a message in the list.</source>
@@ -18179,14 +18032,6 @@
         <translation>%1, %2</translation>
     </message>
     <message>
-        <source>Show request</source>
-        <translation>Talebi göster</translation>
-    </message>
-    <message>
-        <source>Open payment</source>
-        <translation>Ödemeyi aç</translation>
-    </message>
-    <message>
         <source>Open file</source>
         <translation>Dosyayı aç</translation>
     </message>
@@ -18205,14 +18050,6 @@
     <message>
         <source>Provider</source>
         <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Not connected. Actions are unavailable.</source>
-        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
-    </message>
-    <message>
-        <source>A request is already pending approval.</source>
-        <translation>Zaten onay bekleyen bir talep var.</translation>
     </message>
     <message>
         <source>No case selected.</source>
@@ -18337,16 +18174,6 @@
         <source>Request submitted. Another operator must approve it.</source>
         <translation>Talep onaya gönderildi. Başka bir operatörün onayı gerekiyor.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n cases in total</source>
-        <translation>
-            <numerusform>Toplam %n vaka</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 or more cases</source>
-        <translation>En az %1 vaka</translation>
-    </message>
     <message>
         <source>Reassign…</source>
         <translation>Başkasına ata…</translation>
@@ -18445,14 +18272,6 @@
         <translation>Tüm sağlayıcıların takas bakiyesi sıfır.</translation>
     </message>
     <message>
-        <source>Open items: %1</source>
-        <translation>Açık kalem: %1</translation>
-    </message>
-    <message>
-        <source>%1 or more open items</source>
-        <translation>%1 veya daha fazla açık kalem</translation>
-    </message>
-    <message>
         <source>All</source>
         <translation>Tümü</translation>
     </message>
@@ -18475,6 +18294,26 @@
     <message>
         <source>Clearing</source>
         <translation>Takas</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Kayıt</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
     </message>
 </context>
 <context>
@@ -18523,10 +18362,6 @@
         <translation>Reddedilen</translation>
     </message>
     <message>
-        <source>Show request</source>
-        <translation>Talebi göster</translation>
-    </message>
-    <message>
         <source>Open payment</source>
         <translation>Ödemeyi aç</translation>
     </message>
@@ -18569,10 +18404,6 @@
     <message>
         <source>Effects on approval</source>
         <translation>Onaydan sonraki etkiler</translation>
-    </message>
-    <message>
-        <source>Not connected. Actions are unavailable.</source>
-        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
     </message>
     <message>
         <source>File tabs</source>
@@ -18637,16 +18468,6 @@
         <source>All imported lines are reconciled.</source>
         <translation>Aktarılan tüm satırlarda mutabakat sağlandı.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n files in total</source>
-        <translation>
-            <numerusform>Toplam %n dosya</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 or more files</source>
-        <translation>En az %1 dosya</translation>
-    </message>
     <message>
         <source>Needs attention</source>
         <translation>İşlem bekleyen</translation>
@@ -18654,6 +18475,58 @@
     <message>
         <source>File filter</source>
         <translation>Dosya filtresi</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Dosya</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Tarih</translation>
+    </message>
+    <message>
+        <source>Matched</source>
+        <translation>Eşleşen adet</translation>
+    </message>
+    <message>
+        <source>Cases</source>
+        <translation>Vakalar</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Fark</translation>
+    </message>
+    <message>
+        <source>Validation</source>
+        <translation>Doğrulama</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Imported by</source>
+        <translation>İçe aktaran</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>Okunan</translation>
+    </message>
+    <message>
+        <source>Lines</source>
+        <translation>Satırlar</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lines</source>
+        <translation>%1 / %2 satır</translation>
     </message>
 </context>
 <context>
@@ -19104,14 +18977,6 @@
         <translation>Kaynak dosya</translation>
     </message>
     <message>
-        <source>Not connected. Actions are unavailable.</source>
-        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
-    </message>
-    <message>
-        <source>A request is already pending approval.</source>
-        <translation>Zaten onay bekleyen bir talep var.</translation>
-    </message>
-    <message>
         <source>Bank deposits</source>
         <translation>Hesap girişleri</translation>
     </message>
@@ -19170,16 +19035,6 @@
         <source>Payouts come from settlement files and are matched to bank statements.</source>
         <translation>Hakedişler mutabakat dosyalarından alınır ve banka ekstreleriyle eşleştirilir.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n payouts in total</source>
-        <translation>
-            <numerusform>Toplam %n hakediş</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 or more payouts</source>
-        <translation>En az %1 hakediş</translation>
-    </message>
     <message>
         <source>Not received</source>
         <translation>Beklenen</translation>
@@ -19191,6 +19046,38 @@
     <message>
         <source>Payout filter</source>
         <translation>Hakediş filtresi</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Tarih</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>Hesaba geçen</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Merchant no.</source>
+        <translation>İşyeri no</translation>
+    </message>
+    <message>
+        <source>Source file</source>
+        <translation>Kaynak dosya</translation>
     </message>
 </context>
 <context>
@@ -19299,12 +19186,6 @@
     <message>
         <source>Select a profile.</source>
         <translation>Bir profil seçin.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n profiles</source>
-        <translation>
-            <numerusform>%n profil</numerusform>
-        </translation>
     </message>
     <message>
         <source>No profiles yet.</source>
@@ -19448,12 +19329,6 @@
     <message>
         <source>Suggestions</source>
         <translation>Öneriler</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n suggestions</source>
-        <translation>
-            <numerusform>%n öneri</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -19672,8 +19547,8 @@
         <translation>Kimlik</translation>
     </message>
     <message>
-        <source>Show pending request</source>
-        <translation>Bekleyen talebi göster</translation>
+        <source>A request is pending approval.</source>
+        <translation>Onay bekleyen bir talep var.</translation>
     </message>
 </context>
 <context>
@@ -19859,16 +19734,6 @@
         <source>No disputes yet.</source>
         <translation>Henüz itiraz yok.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n disputes in total</source>
-        <translation>
-            <numerusform>Toplam %n itiraz</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 or more disputes</source>
-        <translation>%1 veya daha fazla itiraz</translation>
-    </message>
     <message>
         <source>Open</source>
         <translation>Açık</translation>
@@ -20011,15 +19876,6 @@
     <message>
         <source>Withdrawals are off by default. An admin allows them for each merchant in Setup.</source>
         <translation>Para çekme varsayılan olarak kapalıdır. Yönetici, Tanımlar sayfasında her işyeri için ayrı açar.</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a list, its rows</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>%1: %2 or more</source>
-        <translation>%1: en az %2</translation>
     </message>
     <message>
         <source>field:value, for example state:failed or metadata.order:A-7</source>

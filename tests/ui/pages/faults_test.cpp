@@ -138,7 +138,7 @@ private Q_SLOTS:
         const QString other = unknown->model()->recordId(1);
         unknown->table()->select(other);
         QVERIFY(!payment->record());
-        QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(payment).contains(u"Could not load the payment."_s),
+        QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(payment).contains(u"Could not load the record."_s),
                                   qPrintable(textsUnder(payment)), kWait);
 
         {

@@ -106,7 +106,8 @@ QStringList brokenOrderIn(QWidget& window)
     // Whoever reads begins at the upper left.
     QWidget* const first = *std::min_element(stops.begin(), stops.end(), [&](const QWidget* a, const QWidget* b) {
         const QPoint one = a->mapTo(&window, QPoint()), other = b->mapTo(&window, QPoint());
-        return std::pair(one.y() / 20, one.x()) < std::pair(other.y() / 20, other.x());
+        return std::tuple(a->visibleRegion().isEmpty(), one.y() / 20, one.x()) // one may be scrolled out of view
+               < std::tuple(b->visibleRegion().isEmpty(), other.y() / 20, other.x());
     });
     first->setFocus(Qt::TabFocusReason);
     QSet<QWidget*> met{first};

@@ -181,7 +181,9 @@ private:
                            refunded = int64Of(before.value(u"refundedMinor"_s));
         const std::int64_t charged = refunded + held + int64Of(before.value(u"leftMinor"_s));
         const auto status = [charged](std::int64_t refundedMinor) {
-            return payments::paymentStatus(Shape::Completed, {.chargedMinor = charged, .refundedMinor = refundedMinor})
+            return statusWord(refundedMinor == 0        ? u"Completed"_s
+                              : refundedMinor < charged ? u"PartlyRefunded"_s
+                                                        : u"Refunded"_s)
                 .word;
         };
         m_view.changes << ChangeRow{Words::tr("Payment"),

@@ -120,14 +120,18 @@ void RecordSummary::arrange()
     m_grid->setHorizontalSpacing(m_isWide ? px(32) : 0);
     m_side->setMinimumWidth(m_isWide ? px(kSideWidth) : 0);
     m_side->setMaximumWidth(m_isWide ? px(kSideWidth) : QWIDGETSIZE_MAX);
+    // Tab follows the order in which they are added.
+    if (!m_isWide && m_startsWithMessage)
+        m_grid->addWidget(m_customer, 0, 0);
     m_grid->addWidget(m_state, 1, 0);
+    if (!m_isWide)
+        m_grid->addWidget(m_side, 2, 0);
     m_grid->addWidget(m_history, 3, 0);
     if (m_isWide) {
         m_grid->addWidget(m_side, 1, 1, 4, 1);
         side->insertWidget(m_startsWithMessage ? 0 : side->count() - 1, m_customer);
-    } else {
-        m_grid->addWidget(m_side, 2, 0);
-        m_grid->addWidget(m_customer, m_startsWithMessage ? 0 : 4, 0, Qt::AlignTop);
+    } else if (!m_startsWithMessage) {
+        m_grid->addWidget(m_customer, 4, 0, Qt::AlignTop);
     }
     m_customer->setVisible(m_record.isPayment());
 }
