@@ -563,7 +563,7 @@ private Q_SLOTS:
         QTest::keyClick(detail()->reservations()->mainView(), Qt::Key_Return);
         const auto* inspector = recordIn(m_window);
         QTRY_VERIFY_WITH_TIMEOUT(inspector && inspector->record(), kWait);
-        QCOMPARE(inspector->recordId(), payment);
+        QCOMPARE(inspector->recordId(), QString::fromStdString(m_console->sql("select refund_id from tekil.refund")));
     }
 
     // Each offered sort goes by its index, and no page reads the whole ledger.
