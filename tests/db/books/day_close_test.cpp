@@ -116,12 +116,14 @@ private Q_SLOTS:
     {
         ClosingBooks books;
         const Wanted toppedUp = books.topUp("t1", 5'000);
+        books.event(toppedUp, "disputed", "dp_1", "20.00");
+        books.sql("set session_replication_role = replica; update tekil.dispute set opened_at = '2024-03-02 11:00Z'");
         books.moveTo("2024-03-02 15:00+03");
         books.topUp("t2", 700);
         books.moveTo("2024-03-03 15:00+03");
-        books.event(toppedUp, "disputed", "dp_1", "20.00"); // today
+        books.event(toppedUp, "dispute_won", "dp_1", "20.00"); // today
         for (const auto& [day, clearing] :
-             {std::pair("2024-03-02", "clearing 5000"), {"2024-03-03", "clearing 5700"}}) {
+             {std::pair("2024-03-02", "clearing 3000"), {"2024-03-03", "clearing 3700"}}) {
             const std::string open = books.trialBalance(day, day);
             QVERIFY2(books.checklist(day).starts_with(clearing), books.checklist(day).c_str());
             QCOMPARE(books.close(day), "executed"s);
@@ -129,7 +131,7 @@ private Q_SLOTS:
             QCOMPARE(books.trialBalance(day, day), open);
             QVERIFY(books.checklist(day).starts_with(clearing));
         }
-        QVERIFY(books.trialBalance("2024-03-02", "2024-03-04").find(" 0 5700 0 -5700") != std::string::npos);
+        QVERIFY(books.trialBalance("2024-03-02", "2024-03-04").find(" 0 5700 2000 -3700") != std::string::npos);
     }
 
     void aLatePayoutIsOnTheChecklist()
