@@ -55,8 +55,9 @@ QString notReadWords(const RecordModel& model)
 {
     if (model.rowCount() > 0 || model.total() || model.status().kind == RecordStatus::Kind::Ready)
         return {};
-    return model.status().kind == RecordStatus::Kind::Loading ? RecordModel::tr("loading")
-                                                              : RecordModel::tr("could not be loaded");
+    return model.status().kind == RecordStatus::Kind::Loading
+               ? QCoreApplication::translate("RecordModel", "loading")
+               : QCoreApplication::translate("RecordModel", "could not be loaded");
 }
 
 Shape shapeIn(const QVariant& raw)
