@@ -253,7 +253,7 @@ private:
 
     bool openInsights()
     {
-        using Preset = insights::PeriodPicker::Preset;
+        using Preset = PeriodPicker::Preset;
         auto* page = qobject_cast<insights::InsightsPage*>(m_window->page(u"insights"_s));
         const auto measure = [&](const QString& what, const std::function<void()>& act) {
             const auto rangeShown = [page] {
