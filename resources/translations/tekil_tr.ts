@@ -53,25 +53,6 @@
     </message>
 </context>
 <context>
-    <name>AccountColumns</name>
-    <message>
-        <source>Owner</source>
-        <translation>Hesap sahibi</translation>
-    </message>
-    <message>
-        <source>Reserved</source>
-        <translation>Bloke</translation>
-    </message>
-    <message>
-        <source>Available</source>
-        <translation>Kullanılabilir</translation>
-    </message>
-    <message>
-        <source>No.</source>
-        <translation>No</translation>
-    </message>
-</context>
-<context>
     <name>AccountFilter</name>
     <message>
         <source>Kind</source>
@@ -16770,14 +16751,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::ledger::AccountSource</name>
-    <message>
-        <source>closed · %1</source>
-        <comment>an account&apos;s owner</comment>
-        <translation>kapalı · %1</translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::ledger::AccountsPage</name>
     <message>
         <source>Accounts</source>
@@ -16839,6 +16812,27 @@
     <message>
         <source>Open one on the Setup page.</source>
         <translation>Tanımlar sayfasından hesap açın.</translation>
+    </message>
+    <message>
+        <source>No.</source>
+        <translation>No</translation>
+    </message>
+    <message>
+        <source>Owner</source>
+        <translation>Hesap sahibi</translation>
+    </message>
+    <message>
+        <source>Reserved</source>
+        <translation>Bloke</translation>
+    </message>
+    <message>
+        <source>Available</source>
+        <translation>Kullanılabilir</translation>
+    </message>
+    <message>
+        <source>closed · %1</source>
+        <comment>an account&apos;s owner</comment>
+        <translation>kapalı · %1</translation>
     </message>
 </context>
 <context>

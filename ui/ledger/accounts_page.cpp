@@ -3,7 +3,6 @@
 #include "core/base/clock.h"
 #include "sql_console.h"
 #include "ui/db/problem.h"
-#include "ui/ledger/account_source.h"
 #include "ui/ledger/account_words.h"
 #include "ui/widgets/text/format.h"
 
@@ -25,6 +24,57 @@ FindHit hitOf(const Row& row)
     hit.amount = formatter().money(row.int64(8), static_cast<int>(row.int64(6)), row.text(5));
     return hit;
 }
+
+QVector<Column> accountColumns()
+{
+    QVector<Column> columns{
+        {u"account"_s, AccountsPage::tr("No."), ColumnKind::Text, 68, false, true, false},
+        {u"owner"_s, AccountsPage::tr("Owner"), ColumnKind::Text, 152},
+        {u"reserved"_s, AccountsPage::tr("Reserved"), ColumnKind::Money, 84},
+        {u"available"_s, AccountsPage::tr("Available"), ColumnKind::Money, 96, false, false, false},
+        {u"currency"_s, {}, ColumnKind::Currency, 44, false, false, false},
+    };
+    columns[0].whole = true;
+    columns[1].secondary = true;
+    columns[2].dropOrder = 1;
+    return columns;
+}
+
+class AccountSource : public ListSource {
+public:
+    using ListSource::ListSource;
+
+private:
+    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override
+    {
+        const auto parsed = AccountFilter::parse(request.query.filter);
+        if (!std::holds_alternative<AccountFilter>(parsed))
+            return std::nullopt;
+        const AccountFilter& filter = std::get<AccountFilter>(parsed);
+        ListQuery list(sql::console::ledger::accounts);
+        filter.applyTo(list);
+        QVector<Query> queries{paged(list, request, {u":cursor"_s})};
+        if (filter.isEmpty() && request.place == PageRequest::Place::Head)
+            queries << statement(sql::console::ledger::estimate);
+        return queries;
+    }
+
+    RecordRow rowOf(const Row& row) const override
+    {
+        const auto exponent = static_cast<int>(row.int64(6));
+        const QString currency = row.text(5);
+        RecordRow record;
+        record.id = QString::number(row.int64(0));
+        record.cursor = record.id;
+        QString name = nameOf({row.int64(0), row.text(1), row.text(2), row.text(3), row.text(4)});
+        if (row.text(9) == u"closed"_s)
+            name = AccountsPage::tr("closed · %1", "an account's owner").arg(name);
+        record.cells = {record.id, name,
+                        row.int64(7) == 0 ? QVariant() : QVariant::fromValue(Amount{row.int64(7), exponent, currency}),
+                        QVariant::fromValue(Amount{row.int64(8), exponent, currency}), currency};
+        return record;
+    }
+};
 
 } // namespace
 

@@ -1,6 +1,6 @@
 -- needs: bulk/preview_new_bulk evidence/outcome_subject
 -- The effect of a bulk resolution. A new one names its operations in evidence.references: 1 to 1,000 strings of up to 300 characters.
--- evidence.include lists the ids to resolve despite a conflict.
+-- evidence.include lists the ids to resolve despite a conflict. For evidence.byOperation, see tekil.preview_new_bulk.
 -- A stored one keeps its effect while any of its items is Unknown, because each item is checked again when it is applied.
 create or replace function tekil.preview_bulk(wanted text, object_id text, evidence jsonb) returns tekil.action_look
     language plpgsql stable
@@ -32,7 +32,8 @@ begin
         look.facts := '{"maxReferences":1000,"maxLength":300}';
         return look;
     end if;
-    return tekil.preview_new_bulk(wanted = 'resolve_many_charged', array(select jsonb_array_elements_text(names)), chosen);
+    return tekil.preview_new_bulk(wanted = 'resolve_many_charged', array(select jsonb_array_elements_text(names)), chosen,
+        evidence @> '{"byOperation":true}');
 end
 $$;
 revoke all on function tekil.preview_bulk from public;

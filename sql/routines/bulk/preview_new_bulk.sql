@@ -1,8 +1,9 @@
--- needs: bulk/match_references bulk/resolution_items bulk/payment_request bulk/item_json evidence/outcome_evidence
+-- needs: bulk/match_references bulk/resolution_items bulk/payment_request bulk/item_json evidence/outcome_evidence evidence/outcome_subject
 -- The effect of resolving the operations that these references name, given that the provider did or did not execute them.
 -- facts.items lists them, and every reference that is left out with its reason. An operation with a conflict is left out unless its id
 -- is in `chosen`. The object id is a hash of the items, so the same id always stands for the same effect.
-create or replace function tekil.preview_new_bulk(executed boolean, names text[], chosen jsonb) returns tekil.action_look
+-- Without by_operation the request speaks of charges: a payment with an unknown cancellation is either not charged or left out.
+create or replace function tekil.preview_new_bulk(executed boolean, names text[], chosen jsonb, by_operation boolean) returns tekil.action_look
     language plpgsql stable
     set search_path = pg_catalog
     set jit = off
@@ -11,6 +12,11 @@ declare
     look tekil.action_look;
 begin
     with matched as materialized (select * from tekil.match_references(names)),
+    named as materialized (
+        select array_agg(s.id) as ids,
+               array_agg(case when s.operation = 'cancellation' and not by_operation then 'resolve_not_charged' end) as kinds
+          from (select distinct m.operation_id from matched m) m
+         cross join lateral (select x.id, x.operation from tekil.outcome_subject x where x.id = m.operation_id offset 0) s),
     items as materialized (
         select i.*, (select j.facts from tekil.item_json j where j.operation_id = i.operation_id) as facts,
                case when exists (select from tekil.payment_request q join tekil.action_request r on r.request_id = q.request_id
@@ -20,13 +26,13 @@ begin
                          or exists (select from tekil.action_request r
                                      where r.object_id = i.operation_id::text and r.kind like 'resolve%' and r.state in ('pending', 'approved')
                                     offset 0) then 'open_request'
-                    when i.kind is null then 'no_outcome'
+                    when i.kind is null or i.operation = 'cancellation' and executed and not by_operation then 'no_outcome'
                     when not (select k.enabled from tekil.action_kind k where k.kind = i.kind) then 'kind_not_available'
                     when i.conflict = 'other_amount' then 'other_amount'
                     when (i.kind like 'resolve\_not\_%' or i.kind = 'resolve_authorized') and i.provider_evidence @> '[{"unapplied":true}]'
                     then 'contrary_evidence'
                     when i.conflict is not null and not chosen ? i.operation_id::text then 'not_chosen' end as problem
-          from tekil.resolution_items(array(select distinct m.operation_id from matched m where m.operation_id is not null), '{}', executed) i),
+          from named n, tekil.resolution_items(n.ids, n.kinds, executed) i),
     sums as (
         select i.currency, i.kind, count(*) as payments, least(sum(i.amount_minor), 9e18)::bigint as minor,
                least(sum(i.at_stake_minor), 9e18)::bigint as at_stake
@@ -60,4 +66,4 @@ begin
     return look;
 end
 $$;
-revoke all on function tekil.preview_new_bulk(boolean, text[], jsonb) from public;
+revoke all on function tekil.preview_new_bulk(boolean, text[], jsonb, boolean) from public;

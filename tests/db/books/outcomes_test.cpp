@@ -17,7 +17,8 @@ class OutcomesTest : public QObject {
     {
         return {.kind = kind, .object = id, .reasonCode = "provider_answer"};
     }
-    static Ask bulk(const std::string& outcome, const std::vector<std::string>& ids, const std::string& chosen = {})
+    static Ask bulk(const std::string& outcome, const std::vector<std::string>& ids, const std::string& chosen = {},
+                    bool byOperation = true)
     {
         QJsonObject evidence = jsonOf(kEvidence);
         QJsonArray list;
@@ -25,6 +26,8 @@ class OutcomesTest : public QObject {
             list << QString::fromStdString(id);
         evidence["references"_L1] = list;
         evidence["include"_L1] = QJsonArray{QString::fromStdString(chosen)};
+        if (byOperation)
+            evidence["byOperation"_L1] = true;
         Ask ask = askFor("resolve_many_" + outcome, "new");
         ask.evidence = QJsonDocument(evidence).toJson().toStdString();
         return ask;
@@ -230,6 +233,17 @@ private Q_SLOTS:
         const Said request = desk.request(
             "ops1", bulk("charged", {desk.unknown("u", 100).id.text(), unknownRefund(desk, 500)}));
         QCOMPARE(desk.decide("fin1", request).code, "above_your_limit"s);
+    }
+
+    void aListOfChargesNeverCancelsAPayment()
+    {
+        ActionDesk desk("charge_list");
+        const std::string hold = unknownStep(StagedSeed(desk.database), "cancellation");
+        QCOMPARE(desk.request("ops1", bulk("charged", {hold}, {}, false)).facts["items"_L1][0]["code"_L1].toString(),
+                 u"no_outcome"_s);
+        desk.approved(bulk("not_charged", {hold}, {}, false));
+        applyItems(desk);
+        QCOMPARE(status(desk, hold), "Canceled"s);
     }
 
     // Such an item has no kind, and "not charged" meant Canceled.

@@ -16,7 +16,7 @@ namespace {
 
 QJsonObject referenceMembers(const QStringList& references)
 {
-    return {{u"references"_s, QJsonArray::fromStringList(references)}};
+    return {{u"references"_s, QJsonArray::fromStringList(references)}, {u"byOperation"_s, true}};
 }
 
 // A line is one reference. It is never split further, because an amount beside it could match another invoice.
