@@ -277,8 +277,10 @@ void ListPage::goTo(const PagePlace& place)
 
 void ListPage::requery()
 {
-    if (std::exchange(m_started, true) && filter() != m_model->query().filter)
-        showInspector(false); // its record belongs to the previous list
+    if (std::exchange(m_started, true) && filter() != m_model->query().filter) {
+        showInspector(false); // it reopens if the new list has the selected row too
+        m_currentId.clear();
+    }
     m_table->setEmptyText(emptyText());
     m_model->setQuery({filter(), m_table->sortColumn(), m_table->sortOrder()});
 }
