@@ -159,7 +159,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(textsUnder(detail).contains(u"https://shop.example/hook\n"_s), kWait);
         shootScreens(*m_console->window(), u"messages-parked"_s);
         QTest::mouseClick(detail->acts()->button(u"payment"_s), Qt::LeftButton);
-        QCOMPARE(m_console->window()->page()->id(), u"payments"_s);
+        QCOMPARE(m_console->window()->page()->id(), u"record"_s);
         QCOMPARE(m_console->window()->page()->place().record, m_payment);
     }
 

@@ -236,7 +236,7 @@ private Q_SLOTS:
              {u"ba_new"_s, u"Never"_s, u"8,993,300.00 TRY available, 6,000.00 TRY reserved"_s, u"\n1,000.00 TRY\n"_s,
               u"\n5,000.00 TRY\n"_s, u"\n700.00 TRY\n"_s, u"4,000.00 TRY · Awaiting approval · ba_main"_s})
             QVERIFY2(textsUnder(detail).contains(text), qPrintable(text));
-        QVERIFY(detail->rejectButton()->isVisible() && !detail->sendBackButton()->isVisible()
+        QVERIFY(detail->rejectButton()->isVisible() && !detail->sendBackButton()->isEnabled()
                 && !detail->withdrawButton()->isVisible());
         detail->rejectButton()->click();
         auto* reason = openDialog<actions::ReasonDialog>();
