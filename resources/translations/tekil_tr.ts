@@ -3310,9 +3310,6 @@
         <source>Older than a week</source>
         <translation>Bir haftadan eski olanlar</translation>
     </message>
-</context>
-<context>
-    <name>CaseFilterText</name>
     <message>
         <source>Case type</source>
         <translation>Vaka türü</translation>
@@ -3320,10 +3317,6 @@
     <message>
         <source>Severity</source>
         <translation>Önem</translation>
-    </message>
-    <message>
-        <source>Critical</source>
-        <translation>Kritik</translation>
     </message>
     <message>
         <source>Warning</source>
@@ -6061,6 +6054,14 @@
         <source>Older than a week</source>
         <translation>Bir haftadan eski olanlar</translation>
     </message>
+    <message>
+        <source>Kind</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rol</translation>
+    </message>
 </context>
 <context>
     <name>InboxItems</name>
@@ -8702,17 +8703,6 @@
     <message>
         <source>Page %1 of %2</source>
         <translation>Sayfa %1 / %2</translation>
-    </message>
-</context>
-<context>
-    <name>PresetText</name>
-    <message>
-        <source>Kind</source>
-        <translation>Tür</translation>
-    </message>
-    <message>
-        <source>Role</source>
-        <translation>Rol</translation>
     </message>
 </context>
 <context>

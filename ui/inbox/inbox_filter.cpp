@@ -12,25 +12,25 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-struct PresetText {
+struct InboxFilter {
     Q_DECLARE_TR_FUNCTIONS(InboxFilter)
 };
 
 QVector<PresetView> inboxPresets()
 {
-    return {{PresetText::tr("Assigned to me"), u"assignee:me"_s},
-            {PresetText::tr("Unassigned"), u"assignee:nobody"_s},
-            {PresetText::tr("Created today"), u"created:today"_s},
-            {PresetText::tr("Created before today"), u"created:..yesterday"_s},
-            {PresetText::tr("Older than a week"), u"created:..-8d"_s}};
+    return {{InboxFilter::tr("Assigned to me"), u"assignee:me"_s},
+            {InboxFilter::tr("Unassigned"), u"assignee:nobody"_s},
+            {InboxFilter::tr("Created today"), u"created:today"_s},
+            {InboxFilter::tr("Created before today"), u"created:..yesterday"_s},
+            {InboxFilter::tr("Older than a week"), u"created:..-8d"_s}};
 }
 
 payments::FilterTerms inboxTerms()
 {
-    FilterControl kinds{FilterControl::Kind::Choice, u"kind"_s, PresetText::tr("Kind")};
+    FilterControl kinds{FilterControl::Kind::Choice, u"kind"_s, InboxFilter::tr("Kind")};
     for (const QString& kind : recovery::itemKinds())
         kinds.choices.append({kind, recovery::itemKindText(kind)});
-    FilterControl roles{FilterControl::Kind::Choice, u"role"_s, PresetText::tr("Role")};
+    FilterControl roles{FilterControl::Kind::Choice, u"role"_s, InboxFilter::tr("Role")};
     for (const QString& role : {u"operations"_s, u"finance"_s, u"admin"_s})
         roles.choices.append({role, roleName(role)});
     return {.fields = u"kind assignee role invoice key merchant provider currency amount created id"_s.split(u' '),

@@ -530,6 +530,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(subjects(), u"4 with the same cause"_s, kWait);
         chooseFrom(page()->acts()->button(u"resolve"_s), u"The provider did not"_s);
         const QPointer<actions::RequestDialog> dialog = openDialog<actions::RequestDialog>();
+        QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Request to mark 3 payments as not charged"_s, kWait);
+        dialog->bulkView()->includeButton()->click(); // the one that the provider reported as pending
         QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Request to mark 4 payments as not charged"_s, kWait);
         shootScreens(*dialog, u"bulk-request"_s);
         fillInAndSend(dialog);

@@ -119,7 +119,7 @@ private Q_SLOTS:
         resultOf(saveAs(folder.filePath(u"a.csv"_s)));
         const QStringList lines = linesOf(folder.filePath(u"a.csv"_s));
         QVERIFY(lines.value(1).endsWith(u",25.00,,8999975.00,TRY"));
-        QCOMPARE(lines.value(4), u"Total,,,,,25.00,9000000.00,,TRY"_s);
+        QCOMPARE(lines.value(4), u"Total,,,,,,25.00,9000000.00,,TRY"_s);
     }
 
     void aFilesLinesAndTheAlarmHistoryExport()

@@ -13,7 +13,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-struct CaseFilterText {
+struct CaseFilter {
     Q_DECLARE_TR_FUNCTIONS(CaseFilter)
 };
 
@@ -25,21 +25,20 @@ payments::FilterTerms caseTerms()
     std::ranges::sort(kinds, {}, &std::pair<QString, QString>::second);
     return {.fields = {u"type"_s, u"severity"_s, u"merchant"_s, u"provider"_s, u"currency"_s, u"amount"_s, u"created"_s,
                        u"invoice"_s, u"id"_s},
-            .choices = {
-                {FilterControl::Kind::Choice, u"type"_s, CaseFilterText::tr("Case type"), kinds},
-                {FilterControl::Kind::Choice,
-                 u"severity"_s,
-                 CaseFilterText::tr("Severity"),
-                 {{u"critical"_s, CaseFilterText::tr("Critical")}, {u"warning"_s, CaseFilterText::tr("Warning")}}}}};
+            .choices = {{FilterControl::Kind::Choice, u"type"_s, CaseFilter::tr("Case type"), kinds},
+                        {FilterControl::Kind::Choice,
+                         u"severity"_s,
+                         CaseFilter::tr("Severity"),
+                         {{u"critical"_s, CaseFilter::tr("Critical")}, {u"warning"_s, CaseFilter::tr("Warning")}}}}};
 }
 
 QVector<PresetView> casePresets()
 {
-    return {{CaseFilterText::tr("Critical"), u"severity:critical"_s},
-            {CaseFilterText::tr("Duplicate charges"), u"type:duplicate_charge"_s},
-            {CaseFilterText::tr("Missing payouts"), u"type:payout_not_arrived"_s},
-            {CaseFilterText::tr("Created today"), u"created:today"_s},
-            {CaseFilterText::tr("Older than a week"), u"created:..-8d"_s}};
+    return {{CaseFilter::tr("Critical"), u"severity:critical"_s},
+            {CaseFilter::tr("Duplicate charges"), u"type:duplicate_charge"_s},
+            {CaseFilter::tr("Missing payouts"), u"type:payout_not_arrived"_s},
+            {CaseFilter::tr("Created today"), u"created:today"_s},
+            {CaseFilter::tr("Older than a week"), u"created:..-8d"_s}};
 }
 
 } // namespace
