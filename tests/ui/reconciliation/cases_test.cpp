@@ -204,7 +204,6 @@ private Q_SLOTS:
         // It was not that one's: the match is taken back in the same way.
         QTest::mouseClick(cases()->scopes()->chip(u"resolved"_s), Qt::LeftButton);
         choose(u"unexpected_charge"_s);
-        cases()->open(cases()->table()->currentId()); // the new scope closed the panel
         Button* undo = cases()->detail()->acts()->button(u"undo_match"_s);
         QTRY_VERIFY_WITH_TIMEOUT(undo->isVisible() && undo->isEnabled(), kWait);
         QTest::mouseClick(undo, Qt::LeftButton);
