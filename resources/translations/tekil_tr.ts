@@ -4664,7 +4664,7 @@
     </message>
     <message>
         <source>Reason</source>
-        <translation>Gerekçe</translation>
+        <translation>Neden</translation>
     </message>
     <message>
         <source>Withdrawn</source>
@@ -7227,7 +7227,7 @@
     </message>
     <message>
         <source>Refunded</source>
-        <translation>İade tutarı</translation>
+        <translation>İade edildi</translation>
     </message>
     <message>
         <source>Amount adjusted</source>
@@ -12682,19 +12682,19 @@
     <message numerus="yes">
         <source>%n assigned to you.</source>
         <translation>
-            <numerusform>%n ödeme size atandı.</numerusform>
+            <numerusform>%n iş size atandı.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n unassigned.</source>
         <translation>
-            <numerusform>%n ödemenin ataması kaldırıldı.</numerusform>
+            <numerusform>%n işin ataması kaldırıldı.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n reassigned.</source>
         <translation>
-            <numerusform>%n ödeme yeni sorumluya atandı.</numerusform>
+            <numerusform>%n iş yeni sorumluya atandı.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -12712,7 +12712,7 @@
     <message>
         <source>%1 skipped: %2</source>
         <comment>how many, why</comment>
-        <translation>%1 ödeme atlandı: %2</translation>
+        <translation>%1 iş atlandı: %2</translation>
     </message>
     <message numerus="yes">
         <source>Note added to %n items.</source>
@@ -16011,7 +16011,7 @@
     </message>
     <message>
         <source>Open</source>
-        <translation>Açık</translation>
+        <translation>Aç</translation>
     </message>
 </context>
 <context>
@@ -16297,7 +16297,7 @@
     <message numerus="yes">
         <source>%n with the same cause</source>
         <translation>
-            <numerusform>aynı nedenli %n ödeme</numerusform>
+            <numerusform>aynı nedenli %n işlem</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -18281,7 +18281,7 @@
     </message>
     <message>
         <source>Item</source>
-        <translation>Kayıt</translation>
+        <translation>Kalem</translation>
     </message>
     <message>
         <source>Age</source>
@@ -18478,11 +18478,11 @@
     </message>
     <message>
         <source>Matched</source>
-        <translation>Eşleşen adet</translation>
+        <translation>Eşleşen</translation>
     </message>
     <message>
         <source>Cases</source>
-        <translation>Vakalar</translation>
+        <translation>Vaka</translation>
     </message>
     <message>
         <source>Difference</source>
@@ -18506,7 +18506,7 @@
     </message>
     <message>
         <source>Lines</source>
-        <translation>Satırlar</translation>
+        <translation>Satır sayısı</translation>
     </message>
     <message>
         <source>%1 of %2 lines</source>
@@ -19688,7 +19688,7 @@
     </message>
     <message>
         <source>Reason</source>
-        <translation>Gerekçe</translation>
+        <translation>Neden</translation>
     </message>
     <message>
         <source>Merchant</source>
@@ -19724,7 +19724,7 @@
     </message>
     <message>
         <source>Closed</source>
-        <translation>Kapanan</translation>
+        <translation>Kapalı</translation>
     </message>
     <message>
         <source>All</source>
@@ -19819,7 +19819,7 @@
     </message>
     <message>
         <source>Transfers</source>
-        <translation>Transferler</translation>
+        <translation>Virmanlar</translation>
     </message>
     <message>
         <source>Withdrawals</source>
