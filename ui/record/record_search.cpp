@@ -70,12 +70,14 @@ FindHit hitOf(const Row& row)
 QVector<Query> searchQueries(const QString& word)
 {
     constexpr int kShortestEnding = 3;
-    const QString ending = QString(word).remove(u'…');
+    const QString ending = word.section(u'…', -1); // tables shorten text in the middle, and ids at the start
+    const QString start = word.contains(u'…') ? word.section(u'…', 0, 0) : QString();
     auto values = metadataSearch(word);
     values += {{u":word"_s, word},
                {u":prefix"_s, QString(likeEscaped(word) + u'%')},
-               {u":ending"_s, ending.size() < kShortestEnding ? QVariant(QMetaType::fromType<QString>())
-                                                              : QVariant(QString(u'%' + likeEscaped(ending)))}};
+               {u":ending"_s, ending.size() < kShortestEnding
+                                  ? QVariant(QMetaType::fromType<QString>())
+                                  : QVariant(QString(likeEscaped(start) + u'%' + likeEscaped(ending)))}};
     return kept({statement(sql::console::records::search, values)});
 }
 

@@ -207,6 +207,7 @@ void FindBox::pick(int row)
 {
     const FindHit hit = m_results->hit(row);
     m_results->hide();
+    m_results->setHits({}, {});
     m_looked.clear();
     m_field->clear();
     Q_EMIT chosen(hit.pageId, hit.id);

@@ -5,17 +5,17 @@ create or replace function tekil.reference_matches(word text) returns table (rec
     set search_path = pg_catalog
     set jit = off
 as $$
+declare
+    known constant uuid[] := array(select k.operation_id from console.payments_known_as(word) k limit 8);
 begin
     return query
-    (select k.operation_id, null::jsonb, 'provider_reference' from console.payments_known_as(word) k limit 8)
+    (select k, null::jsonb, 'provider_reference' from unnest(known) k)
     union all
     (select w.withdrawal_id, null, 'destination' from tekil.merchant m
       cross join lateral (select x.withdrawal_id, x.created_at from tekil.withdrawal x
                            where x.merchant_id = m.merchant_id and coalesce(x.destination, '') = word limit 1000) w
       where console.reads_customers() order by w.created_at desc limit 8);
-    if found then
-        return;
-    end if;
+    -- Another provider may use the same reference.
     return query
     with line as materialized (
         select l.line_id, l.file_id, l.payment_id, l.withdrawal_id, l.amount_minor, l.currency, l.provider_id
@@ -23,7 +23,7 @@ begin
                 union select s.line_id from tekil.settlement_proposal s
                 union select d.line_id from tekil.deposit d) n
          cross join lateral (select * from tekil.settlement_line x where x.line_id = n.line_id offset 0) l
-         where word in (l.provider_ref, l.original_ref, l.merchant_ref, l.other_refs ->> 'bank')),
+         where word in (l.provider_ref, l.original_ref, l.merchant_ref, l.other_refs ->> 'bank') and coalesce(l.payment_id <> all (known), true)),
     reported as (
         select c.* from tekil.reconciliation_case c
          where c.line_id in (select l.line_id from line l)

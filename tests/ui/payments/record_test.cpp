@@ -189,6 +189,18 @@ private Q_SLOTS:
         QCOMPARE(search(m_window, u"BNK-STRAY"_s, u"record"_s).value(0).pageId, u"reconciliation"_s);
     }
 
+    void aSharedReferenceFindsEveryMatch()
+    {
+        const std::string payment = m_console->seed().payment("Completed", "FTR-2026-77");
+        m_console->settlement().file("day.csv", {{"sale", "", "bank-5", 500}});
+        m_console->seed().payment("Completed", "bank-FTR-2026-77");
+        m_console->seed().payment("Completed", "5"); // the seed's provider reference is "bank-" and the invoice
+        open(payment);
+        QCOMPARE(found(u"bank-FTR-2026-77"_s), u"Invoice bank-FTR-2026-77|Invoice FTR-2026-77"_s);
+        QCOMPARE(search(m_window, u"bank-5"_s, u"record"_s).value(1).pageId, u"reconciliation"_s);
+        QCOMPARE(found(u"FTR…6-77"_s), u"Invoice FTR-2026-77"_s);
+    }
+
     void accountsAndRefundsAreLinks()
     {
         const std::string payment = m_console->seed().payment("Completed", "77"), refund = replayedRefund(payment);

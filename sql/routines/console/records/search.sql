@@ -10,8 +10,10 @@ as $$
 declare
     hits jsonb := (select jsonb_agg(h) from tekil.indexed_matches(word, prefix, metadata_name, metadata) h);
 begin
-    if hits is null then
-        hits := (select jsonb_agg(h) from tekil.reference_matches(word) h);
+    -- An invoice or a merchant's reference may equal a provider's reference.
+    if not coalesce(hits @? '$[*].found_by ? (@ == "id" || @ == "key" || @ == "step" || @ == "posting")', false) then
+        hits := (select jsonb_agg(a.hit) from (select jsonb_array_elements(hits) union all
+                                               select to_jsonb(h) from tekil.reference_matches(word) h) a (hit));
     end if;
     if hits is null and ending is not null then
         hits := (select jsonb_agg(h) from tekil.ending_matches(ending) h);
