@@ -177,6 +177,7 @@ private Q_SLOTS:
                 "select string_agg(state || ' ' || amount_minor, ', ' order by created_at) from tekil.action_request"),
             "withdrawn 400, pending 300"s);
         QTRY_COMPARE(page->badge(), 0);
+        QTRY_VERIFY(textsUnder(page->detail()).contains(u"finance1 sent back an earlier request\nToo much"_s));
     }
 };
 
