@@ -2217,6 +2217,14 @@
         <source>Evidence now contradicts this request. No money was moved.</source>
         <translation>Kanıtlar artık bu taleple çelişiyor. Para hareketi olmadı.</translation>
     </message>
+    <message>
+        <source>rejected an earlier request</source>
+        <translation>önceki bir talebi reddetti</translation>
+    </message>
+    <message>
+        <source>sent back an earlier request</source>
+        <translation>önceki bir talebi geri gönderdi</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -10337,10 +10345,6 @@
         <translation>Referanslar (her satıra bir tane)</translation>
     </message>
     <message>
-        <source>Payment IDs, invoices, keys or provider references.</source>
-        <translation>Ödeme kimliği, fatura, anahtar veya sağlayıcı referansı.</translation>
-    </message>
-    <message>
         <source>The list has %1 references. One request takes at most %2.</source>
         <translation>Listede %1 referans var. Bir talep en fazla %2 referans alır.</translation>
     </message>
@@ -10351,6 +10355,10 @@
     <message>
         <source>A line is longer than %1 characters.</source>
         <translation>Bir satır %1 karakterden uzun.</translation>
+    </message>
+    <message>
+        <source>IDs, or the invoices, keys or provider references of payments.</source>
+        <translation>Kimlikler ya da ödemelerin fatura, anahtar veya sağlayıcı referansları.</translation>
     </message>
 </context>
 <context>
@@ -15199,6 +15207,10 @@
         <source>Enter it again in Setup</source>
         <translation>Tanımlar&apos;da yeniden gir</translation>
     </message>
+    <message>
+        <source>To sign in as finance1, open the menu at the top right.</source>
+        <translation>finance1 olarak oturum açmak için sağ üstteki menüyü açın.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::actions::RequestDialog</name>
@@ -17512,10 +17524,6 @@
     <message>
         <source>Approve a refund, as finance1</source>
         <translation>finance1 olarak iade onaylayın</translation>
-    </message>
-    <message>
-        <source>To sign in as finance1, open the menu at the top right.</source>
-        <translation>finance1 olarak oturum açmak için sağ üstteki menüyü açın.</translation>
     </message>
     <message>
         <source>Read a key&apos;s history</source>

@@ -19,6 +19,7 @@
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/language_change.h"
 #include "ui/widgets/text/moment.h"
+#include "ui/widgets/theme/environment.h"
 
 #include <QBoxLayout>
 #include <QLocale>
@@ -636,7 +637,9 @@ QString RequestDetail::blockedBy() const
 void RequestDetail::showFooter()
 {
     const RequestHead head = currentHead();
-    const QString blocked = blockedBy();
+    const bool isDemoGuest = environmentOf(this) == Environment::Demo && m_session->facts().role != u"finance"
+                             && head.state == RequestState::Pending;
+    const QString blocked = isDemoGuest ? tr("To sign in as finance1, open the menu at the top right.") : blockedBy();
     const ActState* act = m_session->acts().find(m_openAct);
     // Until the request is read again, a second click would send a second decision.
     const bool underWay = (act && !act->isOver()) || m_decided == std::pair(head.id, head.version);

@@ -42,7 +42,6 @@ void DemoJobs::present()
     m_lead->setText(tr("Start here"));
     m_jobs.at(0)->setText(tr("Resolve an Unknown payment"));
     m_jobs.at(1)->setText(tr("Approve a refund, as finance1"));
-    m_jobs.at(1)->setToolTip(tr("To sign in as finance1, open the menu at the top right."));
     m_jobs.at(2)->setText(tr("Read a key's history"));
     for (Button* job : std::as_const(m_jobs))
         job->setAccessibleName(job->text());

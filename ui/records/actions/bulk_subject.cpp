@@ -51,7 +51,8 @@ public:
         if (const QString error = errorIn(references()); !error.isEmpty())
             m_row->setNote(FieldNote::Kind::Wrong, error);
         else
-            m_row->setNote(FieldNote::Kind::Plain, tr("Payment IDs, invoices, keys or provider references."));
+            m_row->setNote(FieldNote::Kind::Plain,
+                           tr("IDs, or the invoices, keys or provider references of payments."));
     }
 
 private:

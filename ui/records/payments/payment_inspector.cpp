@@ -484,7 +484,8 @@ void PaymentInspector::changeEvent(QEvent* event)
 void PaymentInspector::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    refresh();
+    if (!m_late.isActive()) // else open() is reading it
+        refresh();
 }
 
 } // namespace tekil::ui::payments

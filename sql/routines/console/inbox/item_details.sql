@@ -1,4 +1,4 @@
--- needs: console/reconciliation/due_day console/reconciliation/reconciliation_case console/payments/unknown_payment bulk/payment_request
+-- needs: console/reconciliation/due_day console/reconciliation/reconciliation_case console/payments/unknown_payment bulk/payment_request console/days/business_zone
 -- What console.inbox shows of one item beyond tekil.waiting_item. `role` can act on it, and request_id is the open request about it.
 -- The rest is about status inquiries: how many there were, the last, the next, and whether one is under way.
 create function console.item_details(item_kind text, item text, out deadline_us bigint, out role text, out request_id uuid,
@@ -34,9 +34,11 @@ begin
                     where q.operation_id = d.operation_id and q.kind = 'record_dispute' and q.state in ('pending', 'approved') limit 1)
           into deadline, request_id from tekil.dispute d where d.dispute_id = id;
     when 'case' then
-        deadline := (select c.due_on::date + 1 from console.reconciliation_case c where c.case_id = item::bigint);
+        deadline := (select (c.due_on::date + time '23:59:59') at time zone console.business_zone()
+                       from console.reconciliation_case c where c.case_id = item::bigint);
     when 'payout' then
-        deadline := (select console.due_day(p.pays_on, 3) + 1 from tekil.payout p where p.payout_id = id);
+        deadline := (select (console.due_day(p.pays_on, 3) + time '23:59:59') at time zone console.business_zone()
+                       from tekil.payout p where p.payout_id = id);
     when 'file' then
         request_id := (select q.request_id from tekil.action_request q
                         where q.kind = 'apply_settlement' and q.object_id = item and q.state in ('pending', 'approved'));
