@@ -137,14 +137,6 @@ QLineEdit* formField()
     return field;
 }
 
-void clearColumn(QVBoxLayout* column)
-{
-    while (QLayoutItem* item = column->takeAt(0)) {
-        delete item->widget();
-        delete item;
-    }
-}
-
 } // namespace
 
 SignInPage::SignInPage(const SignInPlace& place, const QString& login, EmbeddedEngine* engine, QWidget* parent)
@@ -337,7 +329,7 @@ void SignInPage::addPeople(QVBoxLayout* column)
 
 void SignInPage::buildAside()
 {
-    clearColumn(m_aside);
+    clearLayout(m_aside);
     m_people = readPeople();
     const auto paragraph = [this](const QString& text) {
         auto* label = new Label(text, Face::Second, QFont::Normal, Ink::Second);

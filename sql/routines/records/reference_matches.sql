@@ -38,7 +38,7 @@ begin
     union all
     (select null, jsonb_build_object('kind', 'payout', 'record_id', p.payout_id, 'reference', p.names[1], 'amount_minor', p.amount_minor,
                 'currency', p.currency), 'reference'
-       from tekil.payout p where word = any (p.names) limit 8);
+       from tekil.payout p where word = any (p.names[2:]) and word <> p.names[1] limit 8);
 end
 $$;
 revoke all on function tekil.reference_matches from public;

@@ -97,6 +97,15 @@ bool goesBack(QWidget* now, QWidget* next)
     return (above && to.left() < from.right()) || (!below && to.right() <= from.left() + 2);
 }
 
+bool isScrolledAway(const QWidget* stop)
+{
+    for (const QWidget* around = stop->parentWidget(); around && around->window() == stop->window();
+         around = around->parentWidget())
+        if (!around->rect().intersects(QRect(stop->mapTo(around, QPoint()), stop->size())))
+            return true;
+    return false;
+}
+
 QStringList brokenOrderIn(QWidget& window)
 {
     const QVector<QWidget*> stops = stopsOf(window);
@@ -106,8 +115,8 @@ QStringList brokenOrderIn(QWidget& window)
     // Whoever reads begins at the upper left.
     QWidget* const first = *std::min_element(stops.begin(), stops.end(), [&](const QWidget* a, const QWidget* b) {
         const QPoint one = a->mapTo(&window, QPoint()), other = b->mapTo(&window, QPoint());
-        return std::tuple(a->visibleRegion().isEmpty(), one.y() / 20, one.x()) // one may be scrolled out of view
-               < std::tuple(b->visibleRegion().isEmpty(), other.y() / 20, other.x());
+        return std::tuple(isScrolledAway(a), one.y() / 20, one.x())
+               < std::tuple(isScrolledAway(b), other.y() / 20, other.x());
     });
     first->setFocus(Qt::TabFocusReason);
     QSet<QWidget*> met{first};

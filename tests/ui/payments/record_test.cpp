@@ -191,13 +191,11 @@ private Q_SLOTS:
 
     void aSharedReferenceFindsEveryMatch()
     {
-        const std::string payment = m_console->seed().payment("Completed", "FTR-2026-77");
-        m_console->settlement().file("day.csv", {{"sale", "", "bank-5", 500}});
-        m_console->seed().payment("Completed", "bank-FTR-2026-77");
-        m_console->seed().payment("Completed", "5"); // the seed's provider reference is "bank-" and the invoice
-        open(payment);
-        QCOMPARE(found(u"bank-FTR-2026-77"_s), u"Invoice bank-FTR-2026-77|Invoice FTR-2026-77"_s);
-        QCOMPARE(search(m_window, u"bank-5"_s, u"record"_s).value(1).pageId, u"reconciliation"_s);
+        m_console->settlement().file("day.csv", {{"sale", "", "bank-77", 500}});
+        m_console->seed().payment("Unknown", "bank-77");
+        open(m_console->seed().payment("Completed", "FTR-2026-77")); // its provider reference is bank-77
+        QVERIFY(found(u"bank-77"_s).startsWith(u"Invoice bank-77|Invoice FTR-2026-77|"_s));
+        QCOMPARE(search(m_window, u"bank-77"_s, u"record"_s).value(2).pageId, u"reconciliation"_s);
         QCOMPARE(found(u"FTR…6-77"_s), u"Invoice FTR-2026-77"_s);
     }
 

@@ -9,11 +9,17 @@ create function console.search(word text, prefix text, ending text, metadata_nam
 as $$
 declare
     hits jsonb := (select jsonb_agg(h) from tekil.indexed_matches(word, prefix, metadata_name, metadata) h);
+    ids uuid[];
 begin
     -- An invoice or a merchant's reference may equal a provider's reference.
     if not coalesce(hits @? '$[*].found_by ? (@ == "id" || @ == "key" || @ == "step" || @ == "posting")', false) then
-        hits := (select jsonb_agg(a.hit) from (select jsonb_array_elements(hits) union all
-                                               select to_jsonb(h) from tekil.reference_matches(word) h) a (hit));
+        ids := array(select x.record_id from jsonb_to_recordset(hits) x (record_id uuid));
+        hits := (select jsonb_agg(a.hit) from (
+            select jsonb_array_elements(hits)
+            union all -- without the payment of a refund or dispute that was found
+            select to_jsonb(h) from tekil.reference_matches(word) h
+             where not exists (select from tekil.refund f where f.refund_id = any (ids) and f.operation_id = h.record_id)
+               and not exists (select from tekil.dispute d where d.dispute_id = any (ids) and d.operation_id = h.record_id)) a (hit));
     end if;
     if hits is null and ending is not null then
         hits := (select jsonb_agg(h) from tekil.ending_matches(ending) h);
