@@ -4,6 +4,7 @@
 #include "ui/insights/insights_page.h"
 #include "ui/payments/payments_page.h"
 #include "ui/records/days/period_picker.h"
+#include "ui/shell/appearance.h"
 #include "ui/widgets/diagrams/metric_tile.h"
 #include "ui/widgets/inputs/count_tabs.h"
 #include "ui/widgets/inputs/day_field.h"
@@ -69,6 +70,7 @@ class InsightsPageTest : public QObject {
 private Q_SLOTS:
     void aPeriodIsComparedWithTheSamePartOfTheOneBefore()
     {
+        applyAppearance(Language::English);
         const QTimeZone berlin("Europe/Berlin");
         const qint64 now = QDateTime({2026, 3, 30}, {14, 7}, berlin).toMSecsSinceEpoch() * 1'000;
         const auto before = [&](QDate first, QDate last) {

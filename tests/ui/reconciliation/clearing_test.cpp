@@ -37,7 +37,7 @@ private Q_SLOTS:
         panel->showFiltered(kUnpaidItems);
         QTRY_COMPARE_WITH_TIMEOUT(panel->model()->rowCount(), 1, kWait);
         QCOMPARE(panel->model()->index(0, panel->model()->columnOf(u"amount"_s)).data().toString(), u"925.00"_s);
-        panel->table()->select(panel->model()->recordId(0));
+        panel->open(panel->model()->recordId(0)); // the new filter closed the panel
         Button* open = panel->detail()->acts()->button(u"payout"_s);
         QTRY_VERIFY_WITH_TIMEOUT(open->isVisible(), kWait);
         QTest::mouseClick(open, Qt::LeftButton);

@@ -6,6 +6,7 @@
 #include "ui/overview/overview_page.h"
 #include "ui/pages/all_pages.h"
 #include "ui/payments/payments_page.h"
+#include "ui/record/record_page.h"
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/demo_menu.h"
@@ -50,7 +51,7 @@ public:
 
 QVector<MakePage> makers()
 {
-    return {pageMaker<overview::OverviewPage>(), pageMaker<payments::PaymentsPage>()};
+    return {pageMaker<overview::OverviewPage>(), pageMaker<payments::PaymentsPage>(), pageMaker<record::RecordPage>()};
 }
 
 } // namespace
@@ -199,7 +200,7 @@ private Q_SLOTS:
         open(id);
         signIn(m_window);
         DeskPage* page = m_window->page();
-        auto* inspector = static_cast<payments::PaymentInspector*>(page->inspector());
+        auto* inspector = recordIn(m_window);
         QTRY_VERIFY_WITH_TIMEOUT(inspector->record(), kWait);
         inspector->openInWindow(id);
         const auto own = [] {
