@@ -19,6 +19,7 @@ RecordPage::RecordPage(Session* session) : m_session(session), m_panel(new payme
             focusContent();
     });
     connect(m_panel, &DetailView::recordWanted, this, &DeskPage::recordWanted);
+    connect(m_panel, &DetailView::windowOpened, this, &DeskPage::windowOpened);
 }
 
 QStringList RecordPage::statusParts() const

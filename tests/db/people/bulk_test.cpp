@@ -20,6 +20,7 @@ class BulkTest : public QObject {
         for (const std::string& reference : references)
             list << QString::fromStdString(reference);
         evidence["references"_L1] = list;
+        evidence["byOperation"_L1] = true;
         evidence["include"_L1] = QJsonArray{QString::fromStdString(chosen)};
         return {.kind = "resolve_many_" + outcome,
                 .object = "new",

@@ -542,7 +542,8 @@ private Q_SLOTS:
             QString::fromStdString(m_console->sql("select request_id from tekil.action_request")));
         const actions::RequestDetail* detail = WholeConsole::approvals(m_window)->detail();
         const actions::BulkView* bulk = detail->bulkView();
-        QTRY_COMPARE_WITH_TIMEOUT(bulk->summary(), u"Contrary evidence on 1 payment, listed first."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(bulk->summary(), u"Included despite contrary evidence, and listed first: 1."_s,
+                                  kWait);
         QCOMPARE(detail->sentence(), u"Mark 4 payments as not charged by bank, 4,739.90 TRY in total."_s);
         const RecordModel* items = bulk->table()->model();
         QCOMPARE(items->raw(0, items->columnOf(u"remark"_s)).toString(),

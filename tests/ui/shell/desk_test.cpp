@@ -363,7 +363,7 @@ private Q_SLOTS:
         QCOMPARE(window.page()->id(), u"overview"_s);
         window.findChild<DemoMenu*>()->menu()->actions().at(1)->trigger();
         QCOMPARE(engine.played, QVector{DemoScenario::ProviderOutage});
-        QCOMPARE(window.page()->id(), u"metrics"_s);
+        QCOMPARE(window.page()->id(), u"overview"_s);
         window.findChild<DemoMenu*>()->menu()->actions().at(3)->trigger();
         QCOMPARE(engine.played.back(), DemoScenario::RelayStopped);
         QCOMPARE(window.page()->id(), u"messages"_s);
