@@ -141,7 +141,7 @@ std::optional<QVector<Query>> InboxSource::queriesFor(const PageRequest& request
         else
             list->after(named(direction.after), {{u":cursor_weight"_s, cursor.at(2)}, {u":cursor_id"_s, cursor.at(1)}});
     }
-    list->order(named(direction.order))
+    list->order(byTime && direction.after.isEmpty() ? u"first_"_s + direction.order : named(direction.order))
         .value(u":as_of"_s, asOf)
         .value(u":by_deadline"_s, request.query.sortColumn == kByDeadline ? u"t"_s : u"f"_s)
         .value(u":limit"_s, request.limit + 1);

@@ -1,10 +1,12 @@
 -- A page of the inbox, by time or by weight: the amount (whatever its currency), the amount times its age at :as_of if that is not 0,
 -- or with :by_deadline the time left. With it come the count of all pages, whether the assignee is signed out, and whether an engine
 -- runs that makes status inquiries.
-select page.item_id, page.opened_us, page.weight::text, :as_of::bigint,
-       (select count(*) from console.inbox u where true
+-- The first page by time takes its last row's time from `hit`, so that it reads only its own rows in full.
+with hit as materialized (
+    select u.opened_at from console.inbox u where true
 {{where}}
-       ),
+)
+select page.item_id, page.opened_us, page.weight::text, :as_of::bigint, (select count(*) from hit),
        (select exists (select from console.engine_instance e where e.state = 'running' and 'recovery' = any (e.roles))),
        page.assignee <> all (array(select a.usename::text from pg_stat_activity a where a.datname = current_database() and a.usename is not null))
            and page.assignee is not null,
@@ -86,6 +88,12 @@ select page.item_id, page.opened_us, page.weight::text, :as_of::bigint,
 --@ order newest
  order by u.opened_at desc, u.item_id collate "C" desc
 --@ order oldest
+ order by u.opened_at, u.item_id collate "C"
+--@ order first_newest
+   and u.opened_at >= (select min(h.opened_at) from (select opened_at from hit order by 1 desc limit :limit) h)
+ order by u.opened_at desc, u.item_id collate "C" desc
+--@ order first_oldest
+   and u.opened_at <= (select max(h.opened_at) from (select opened_at from hit order by 1 limit :limit) h)
  order by u.opened_at, u.item_id collate "C"
 --@ order heaviest
  order by k.weight desc, u.item_id collate "C" desc
