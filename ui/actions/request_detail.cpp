@@ -637,9 +637,10 @@ QString RequestDetail::blockedBy() const
 void RequestDetail::showFooter()
 {
     const RequestHead head = currentHead();
-    const bool isDemoGuest = environmentOf(this) == Environment::Demo && m_session->facts().role != u"finance"
-                             && head.state == RequestState::Pending;
-    const QString blocked = isDemoGuest ? tr("To sign in as finance1, open the menu at the top right.") : blockedBy();
+    QString blocked = blockedBy();
+    if (environmentOf(this) == Environment::Demo && m_session->facts().role != u"finance" && !head.isMine
+        && head.state == RequestState::Pending)
+        blocked += u' ' + tr("To sign in as finance1, open the menu at the top right.");
     const ActState* act = m_session->acts().find(m_openAct);
     // Until the request is read again, a second click would send a second decision.
     const bool underWay = (act && !act->isOver()) || m_decided == std::pair(head.id, head.version);

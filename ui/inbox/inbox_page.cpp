@@ -11,6 +11,7 @@
 #include "ui/records/operation/link_list.h"
 #include "ui/records/recovery/work_dialogs.h"
 #include "ui/shell/act_words.h"
+#include "ui/shell/pulse.h"
 #include "ui/widgets/tables/record_view.h"
 
 #include <QMenu>
@@ -21,8 +22,6 @@ using namespace Qt::Literals::StringLiterals;
 using namespace recovery;
 
 namespace {
-
-constexpr qint64 kCountIntervalMs = 5'000; // of a hidden inbox's badge
 
 struct ListOrder {
     QString column;
@@ -83,7 +82,15 @@ InboxPage::InboxPage(Session* session, bool onlyUnknown)
         if (!isRecordId(id))
             Q_EMIT recordWanted(place.page, place.record);
     });
-    connect(session, &Session::changedThrottled, this, [this] { m_isCountDue = true; });
+    // A hidden inbox is counted when work, alarms or the Unknown count change, and not after every payment.
+    QTimer::singleShot(0, this, [this] {
+        if (const Pulse* pulse = window()->findChild<Pulse*>())
+            connect(pulse, &Pulse::changed, this, [this, pulse] {
+                if (pulse->facts() && std::exchange(m_unknown, pulse->facts()->unknown) != pulse->facts()->unknown)
+                    readCount();
+            });
+    });
+    connect(session, &Session::alarmsChanged, this, &InboxPage::readCount);
     connect(session, &Session::workChanged, this, &InboxPage::readCount);
     start();
     readCount();
@@ -199,8 +206,6 @@ void InboxPage::readCount()
     if (m_onlyUnknown || isVisible() || !session()->state().reads()
         || !whyNot(session()->facts().role, u"operations"_s).isEmpty())
         return;
-    m_isCountDue = false;
-    m_sinceCount.start();
     session()->ask(Lane::Read, kept({statement(sql::console::inbox::count)}), this, [this](const Answer& got) {
         if (!got.failed())
             setCount(got.rows.front().front().int64(0));
@@ -211,13 +216,6 @@ void InboxPage::setCount(std::int64_t count)
 {
     if (!m_onlyUnknown && std::exchange(m_count, static_cast<int>(count)) != count)
         Q_EMIT badgeChanged();
-}
-
-void InboxPage::tick()
-{
-    ListPage::tick();
-    if (m_isCountDue && (!m_sinceCount.isValid() || m_sinceCount.hasExpired(kCountIntervalMs)))
-        readCount();
 }
 
 Narrowed InboxPage::chosen() const

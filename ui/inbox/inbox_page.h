@@ -6,8 +6,6 @@
 #include "ui/lists/list_page.h"
 #include "ui/records/recovery/work_store.h"
 
-#include <QElapsedTimer>
-
 namespace tekil::ui::inbox {
 
 class CauseList;
@@ -20,7 +18,6 @@ public:
     QString word() const override { return m_onlyUnknown ? tr("Unknown") : tr("Inbox"); }
     Icon icon() const override { return m_onlyUnknown ? Icon::Unknown : Icon::Import; }
     int badge() const override { return m_count; }
-    void tick() override;
     void showFiltered(const QString& filter) override; // also "tab:refunds" and "tab:withdrawals", as alarms name them
 
     const InboxSummary& summary() const { return m_summary; }
@@ -68,9 +65,9 @@ private:
     ScopeChips* m_ages;
     CauseList* m_causes;
     Button* m_order;
-    QElapsedTimer m_sinceCount;
+    std::int64_t m_unknown = 0;
     int m_count = 0;
-    bool m_isCountDue = true, m_isReadingSummary = false, m_isSummaryDue = false;
+    bool m_isReadingSummary = false, m_isSummaryDue = false;
 };
 
 MakePage inboxMaker(bool onlyUnknown);

@@ -63,6 +63,14 @@ class InboxTest : public ConsoleTest {
     }
 
 private Q_SLOTS:
+    void theBadgeOfAHiddenInboxFollowsUnknownPayments()
+    {
+        m_window = m_console->signInAt(u"payments"_s, u"operations1"_s);
+        settle();
+        m_console->seed().payment("Unknown", "1");
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->rail()->badge(u"inbox"_s), 1, kWait);
+    }
+
     void everyKindOfWorkIsListedAndCounted()
     {
         seedWork();
