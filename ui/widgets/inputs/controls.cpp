@@ -7,6 +7,7 @@
 #include <QEvent>
 #include <QFontMetrics>
 #include <QKeySequence>
+#include <QLayout>
 #include <QPainter>
 #include <QTextDocument>
 
