@@ -193,7 +193,8 @@ void RecordActions::request(const QString& kind)
 
 void RecordActions::submit(recovery::Work work, const Operation& subject, const QString& note)
 {
-    const auto act = recovery::workAct(work, {subject.operationId}, operationTitle(subject.kind, subject.invoice), note);
+    const auto act = recovery::workAct(work, {subject.operationId}, operationTitle(subject.kind, subject.invoice),
+                                       note);
     m_session->acts().submit(act, this, [this, work](const ActState& state) {
         if (!state.isOver() || state.maySendAgain())
             return;
