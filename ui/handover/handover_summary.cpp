@@ -1,6 +1,7 @@
 #include "ui/handover/handover_summary.h"
 
 #include "sql_console.h"
+#include "ui/db/list_query.h"
 #include "ui/records/recovery/work_text.h"
 #include "ui/widgets/inputs/day_field.h"
 #include "ui/widgets/inputs/form_dialog.h"

@@ -5,6 +5,7 @@
 #include "ui/db/list_query.h"
 #include "ui/db/problem.h"
 #include "ui/reconciliation/cases/case_record.h"
+#include "ui/reconciliation/cases/case_words.h"
 #include "ui/reconciliation/cases/cases_panel.h"
 #include "ui/reconciliation/clearing/clearing_panel.h"
 #include "ui/reconciliation/files/files_panel.h"
