@@ -9,6 +9,7 @@
 #include "ui/widgets/diagrams/state_diagram.h"
 #include "ui/widgets/text/figures.h"
 
+#include <QAbstractButton>
 #include <QGridLayout>
 #include <QTest>
 
