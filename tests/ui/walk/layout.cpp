@@ -7,6 +7,7 @@
 #include "ui/shell/appearance.h"
 #include "ui/widgets/tables/record_view.h"
 
+#include <QCoreApplication>
 #include <QHeaderView>
 
 namespace tekil::test::walk {
