@@ -139,7 +139,7 @@ void AuditDetail::showEntry(const Row& entry)
     clearLayout(m_grid);
     m_lines = 0;
     const bool isSealed = !entry.isNull(Number);
-    head()->setFace({isSealed ? StateWord{Shape::Completed, tr("Sealed"), {}}
+    head()->setHead({isSealed ? StateWord{Shape::Completed, tr("Sealed"), {}}
                               : StateWord{Shape::Processing, tr("Not sealed yet"), {}},
                      isSealed ? tr("entry %1").arg(entry.int64(Number)) : QString(),
                      auditSentence(entry),

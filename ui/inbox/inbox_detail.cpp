@@ -50,7 +50,7 @@ void ItemPanel::retranslate()
     std::optional<Amount> amount;
     if (m_item[u"amount_minor"].isDouble() && m_item[u"exponent"].isDouble())
         amount = Amount{m_item[u"amount_minor"].toInteger(), m_item[u"exponent"].toInt(), text(u"currency")};
-    head()->setFace(
+    head()->setHead(
         {{Shape::Waiting, recovery::itemKindText(text(u"kind")), {}}, {}, recovery::itemCauseText(m_item), {}, amount});
     m_advice->setText(recovery::itemAdvice(m_item));
     const std::int64_t deadlineUs = details[u"deadline_us"].toInteger();

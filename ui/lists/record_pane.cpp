@@ -32,7 +32,7 @@ RecordPane::RecordPane(QWidget* parent)
 
 void RecordPane::arrange(QWidget* content, const QStringList& actions)
 {
-    m_column->addWidget(m_head = new RecordHead);
+    m_column->addWidget(m_head = new InspectorHeader(false));
     m_column->addWidget(m_pending = new MessageBand(MessageBand::Kind::Pending));
     m_column->addWidget(content, 1);
     m_column->addWidget(m_acts = new ActionBar);
@@ -41,7 +41,7 @@ void RecordPane::arrange(QWidget* content, const QStringList& actions)
     m_acts->setHidden(actions.isEmpty());
     for (const QString& action : actions)
         m_acts->add(action, {});
-    connect(m_head, &RecordHead::closeRequested, this, &DetailView::closeRequested);
+    connect(m_head, &InspectorHeader::closeRequested, this, &DetailView::closeRequested);
     connect(m_acts, &ActionBar::triggered, this, &RecordPane::act);
     connect(m_toRequest, &Button::clicked, this,
             [this] { Q_EMIT recordWanted(QStringLiteral("approvals"), m_requestId); });

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "ui/lists/detail_view.h"
-#include "ui/lists/record_head.h"
 #include "ui/widgets/inputs/action_bar.h"
+#include "ui/widgets/panels/inspector_header.h"
 #include "ui/widgets/panels/message_band.h"
 
 class QScrollArea;
@@ -24,7 +24,7 @@ protected:
     // The usual body: a head, a band for a pending request, `content`, and a button for each of `actions`.
     void arrange(QWidget* content, const QStringList& actions = {});
     static QWidget* stacked(std::initializer_list<QWidget*> blocks); // scrolls; its labels wrap and can be selected
-    RecordHead* head() const { return m_head; }
+    InspectorHeader* head() const { return m_head; }
     // An empty sentence hides the band.
     void showPending(const QString& sentence, const QString& detail = {}, const QString& requestId = {});
     virtual void act(const QString& /*action*/) {}
@@ -38,7 +38,7 @@ private:
     QWidget *m_body, *m_notice;
     QVBoxLayout* m_column;
     Label *m_what, *m_wayOut;
-    RecordHead* m_head = nullptr;
+    InspectorHeader* m_head = nullptr;
     MessageBand* m_pending = nullptr;
     Button* m_toRequest = nullptr;
     ActionBar* m_acts = nullptr;

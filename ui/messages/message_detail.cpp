@@ -111,7 +111,7 @@ void MessageDetail::showRecord(const Record& record)
 {
     const Message& message = record.message;
     const StateWord state = m_isGone ? StateWord{Shape::NotCurrent, tr("No longer listed"), {}} : stateOf(message);
-    head()->setFace({state, stageText(message.stage),
+    head()->setHead({state, stageText(message.stage),
                      message.type.isEmpty() ? tr("Unrecognized message") : message.type,
                      message.messageId().simplified(), std::nullopt});
     m_explanation->setText(m_isGone ? tr("This message has been delivered or discarded.") : explanationOf(message));

@@ -116,7 +116,7 @@ void SetupDetail::retranslate()
     if (isLimit)
         facts = {{setupField(u"value"_s).label, actions::limitValueText(m_entry->id, settings[u"value"_s]), true},
                  {tr("ID"), m_entry->id, false, true}};
-    head()->setFace({m_entry->status(), {}, isLimit ? actions::limitTitle(m_entry->id) : m_entry->id, {}, {}});
+    head()->setHead({m_entry->status(), {}, isLimit ? actions::limitTitle(m_entry->id) : m_entry->id, {}, {}});
     m_facts->setFacts(facts);
     showPending(m_entry->requestId.isEmpty() ? QString() : tr("A request is pending approval."), {},
                 m_entry->requestId);

@@ -66,9 +66,9 @@ QWidget* makeInspector()
     column->setSpacing(0);
     auto* header = new InspectorHeader;
     InspectorHead head;
-    head.shape = Shape::Unknown;
+    head.status = {Shape::Unknown, wordOf(Shape::Unknown), {}};
     head.age = u"for "_s + formatter().age(884'000'000);
-    head.amount = {100'000, 2, u"TRY"_s};
+    head.amount = Amount{100'000, 2, u"TRY"_s};
     head.id = u"019cbdae-17be-7d51-84cb-d30304861d02"_s;
     head.title = u"Invoice 45982"_s;
     head.subtitle = u"sale · shop · account 101"_s;

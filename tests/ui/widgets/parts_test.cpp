@@ -84,9 +84,9 @@ private Q_SLOTS:
     {
         InspectorHeader header;
         InspectorHead head;
-        head.shape = Shape::Unknown;
+        head.status = {Shape::Unknown, wordOf(Shape::Unknown), {}};
         head.id = u"019cbdae-17be-7d51-84cb-d30304861d02"_s;
-        head.amount = {100'000, 2, u"TRY"_s};
+        head.amount = Amount{100'000, 2, u"TRY"_s};
         head.age = u"for 14 min 44 s"_s;
         header.setHead(head);
         QCOMPARE(header.accessibleName(), u"Unknown for 14 min 44 s, 1,000.00 TRY"_s);

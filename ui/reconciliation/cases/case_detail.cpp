@@ -69,7 +69,7 @@ QString CaseDetail::outcomeText() const
 void CaseDetail::tick()
 {
     if (m_record)
-        head()->setNote(standingNote());
+        head()->setAge(standingNote());
 }
 
 void CaseDetail::showRecord()
@@ -88,7 +88,7 @@ void CaseDetail::showRecord()
         about << tr("withdrawal %1").arg(found.withdrawalReference) << found.merchant;
     if (!found.provider.isEmpty())
         about << found.provider;
-    head()->setFace({standing, standingNote(), words.sentence, about.join(u" · "_s), found.atRisk});
+    head()->setHead({standing, standingNote(), words.sentence, about.join(u" · "_s), found.atRisk});
     showPending({});
     if (const auto& request = found.request)
         showPending(tr("A request is pending approval."),

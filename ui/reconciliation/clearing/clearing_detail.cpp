@@ -44,7 +44,7 @@ void ClearingDetail::received(const Answer& got)
         return formatter().money(minor, amount.exponent, amount.currency);
     };
     m_subject = item.text(7);
-    head()->setFace({clearingKindWord(item.text(0)), formatter().date(item.int64(6)),
+    head()->setHead({clearingKindWord(item.text(0)), formatter().date(item.int64(6)),
                      item.isNull(5) ? item.text(4) : item.text(5), item.isNull(5) ? QString() : item.text(4), amount});
     m_sentence->setText(clearingKindSentence(item.text(0)));
     m_account->setText(tr("Clearing account of %1").arg(item.text(4)));

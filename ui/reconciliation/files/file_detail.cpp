@@ -132,7 +132,7 @@ void FileDetail::showRecord()
 {
     showBody();
     const FileRecord& file = *m_record;
-    head()->setFace({standingWord(file.state, file.consequences, file.open),
+    head()->setHead({standingWord(file.state, file.consequences, file.open),
                      file.report.provider,
                      file.name,
                      channelWord(file.channel) + u" · "_s + file.importedBy,

@@ -35,7 +35,7 @@ void PayoutDetail::showRecord()
 {
     showBody();
     const PayoutRecord& payout = *m_record;
-    head()->setFace({payoutStateWord(payout.state), dayWord(payout.day), tr("Payout from %1").arg(payout.provider),
+    head()->setHead({payoutStateWord(payout.state), dayWord(payout.day), tr("Payout from %1").arg(payout.provider),
                      payout.reference.isEmpty() ? payout.merchantNo : payout.reference, payout.amount});
     showPending(payout.isAsked ? tr("A request to unmatch is pending approval.") : QString(),
                 tr("Find it on the Approvals page."));

@@ -49,7 +49,7 @@ void ProfileDetail::retranslate()
                                               : tr("version %1, %2 by %3")
                                                     .arg(profile->version)
                                                     .arg(formatter().full(profile->changedUs), profile->changedBy);
-    head()->setFace({verdictWord(*profile), when, profile->name, profile->title, {}});
+    head()->setHead({verdictWord(*profile), when, profile->name, profile->title, {}});
     m_problem->setText(profile->problem.text());
     m_problem->setVisible(!profile->problem.isEmpty());
     if (m_text->toPlainText() != profile->content)

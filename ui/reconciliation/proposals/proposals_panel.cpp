@@ -26,7 +26,7 @@ void ProposalDetail::setProposal(const Proposal* proposal)
     if (!proposal)
         return showNotice(tr("No suggestion selected."), tr("Select one in the list."));
     const Proposal& one = *proposal;
-    head()->setFace(
+    head()->setHead(
         {{Shape::Waiting, tr("Suggested"), {}},
          formatter().full(one.proposedUs),
          tr("Possible match: %1.", "a payment, or payouts").arg(proposalWord(one)),

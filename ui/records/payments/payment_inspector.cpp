@@ -323,19 +323,10 @@ void PaymentInspector::tick()
 void PaymentInspector::showRecord(const PaymentRecord& record)
 {
     showBody();
-    InspectorHead head;
-    const StateWord status = statusWord(record.shownStatus);
-    head.shape = status.shape;
-    head.status = status.word;
-    head.age = ageText();
-    head.amount = record.amount();
-    head.id = record.operationId;
-    head.title = operationTitle(record.kind, record.invoice);
-    head.pending = record.request.has_value();
     QStringList names{record.type, record.merchant, record.isPayment() ? sourceText(record) : record.provider};
     names.removeAll(QString());
-    head.subtitle = names.join(u" · "_s);
-    m_header->setHead(head);
+    m_header->setHead({statusWord(record.shownStatus), ageText(), operationTitle(record.kind, record.invoice),
+                       names.join(u" · "_s), record.amount(), record.operationId, record.request.has_value()});
     showPending(record);
     m_acts->showRecord();
     showInvoice(record);

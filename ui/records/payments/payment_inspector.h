@@ -11,7 +11,6 @@ class QVBoxLayout;
 
 namespace tekil::ui {
 class CountTabs;
-class InspectorHeader;
 class MessageBand;
 class RecordSummary;
 class Timeline;

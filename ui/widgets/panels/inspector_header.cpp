@@ -13,11 +13,11 @@ namespace tekil::ui {
 
 using namespace Qt::Literals::StringLiterals;
 
-InspectorHeader::InspectorHeader(QWidget* parent)
-    : QWidget(parent), m_age(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
-      m_amount(new Label({}, Face::Figure, QFont::Bold)),
+InspectorHeader::InspectorHeader(bool isOperation)
+    : m_age(new Label({}, Face::Body, QFont::Normal, Ink::Second)), m_amount(new Label({}, Face::Figure, QFont::Bold)),
       m_currency(new Label({}, Face::Body, QFont::Normal, Ink::Third)),
-      m_id(new Label({}, Face::Mono, QFont::Normal, Ink::Second)), m_title(new Label({}, Face::Second, QFont::Bold)),
+      m_id(new Label({}, Face::Mono, QFont::Normal, Ink::Second)),
+      m_title(new Label({}, isOperation ? Face::Second : Face::Block, QFont::Bold)),
       m_subtitle(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_copyId(new IconButton(Icon::Copy, {})),
       m_copy(new IconButton(Icon::Copy, {})), m_open(new IconButton(Icon::Open, {})),
       m_close(new IconButton(Icon::Close, {}))
@@ -43,12 +43,13 @@ InspectorHeader::InspectorHeader(QWidget* parent)
     names->setSpacing(0);
     m_subtitle->setElided(true);
     for (Label* label : {m_title, m_subtitle}) {
-        label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+        label->setAlignment((isOperation ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
         label->setSelectable();
         names->addWidget(label);
     }
-    second->addLayout(names);
+    m_title->setWordWrap(!isOperation);
     rows->addLayout(second);
+    (isOperation ? static_cast<QBoxLayout*>(second) : rows)->addLayout(names);
 
     auto* third = new QHBoxLayout;
     third->setSpacing(px(2));
@@ -58,6 +59,8 @@ InspectorHeader::InspectorHeader(QWidget* parent)
     rows->addLayout(third);
     m_amount->setSelectable();
     m_id->setSelectable();
+    for (QWidget* part : QWidgetList{m_id, m_copyId, m_copy, m_open})
+        part->setVisible(isOperation);
 
     connect(m_copyId, &IconButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_head.id); });
     connect(m_copy, &IconButton::clicked, this, &InspectorHeader::copyRequested);
@@ -74,8 +77,6 @@ InspectorHeader::InspectorHeader(QWidget* parent)
 void InspectorHeader::setHead(const InspectorHead& head)
 {
     m_head = head;
-    if (m_head.status.isEmpty())
-        m_head.status = wordOf(m_head.shape);
     m_id->setText(head.id);
     m_title->setText(head.title);
     m_subtitle->setText(head.subtitle);
@@ -86,8 +87,10 @@ void InspectorHeader::setHead(const InspectorHead& head)
 
 void InspectorHeader::showAmount()
 {
-    m_amount->setText(formatter().amount(m_head.amount.minor, m_head.amount.exponent));
-    m_currency->setText(m_head.amount.currency);
+    m_amount->setText(m_head.amount ? formatter().amount(m_head.amount->minor, m_head.amount->exponent) : QString());
+    m_currency->setText(m_head.amount ? m_head.amount->currency : QString());
+    for (Label* label : {m_amount, m_currency})
+        label->setVisible(m_head.amount.has_value());
 }
 
 void InspectorHeader::setAge(const QString& age)
@@ -95,9 +98,11 @@ void InspectorHeader::setAge(const QString& age)
     m_head.age = age;
     const QFontMetrics metrics(faceFont(Face::Block, QFont::Bold));
     const int clock = m_head.pending ? px(22) : 0;
-    m_age->setContentsMargins(px(24) + metrics.horizontalAdvance(m_head.status) + px(8) + clock, 0, 0, 0);
+    m_age->setContentsMargins(px(24) + metrics.horizontalAdvance(m_head.status.word) + px(8) + clock, 0, 0, 0);
     m_age->setText(age);
-    setAccessibleName(tr("%1 %2, %3").arg(m_head.status, age, m_amount->text() + u' ' + m_currency->text()));
+    setAccessibleName(
+        tr("%1 %2, %3")
+            .arg(m_head.status.word, age, m_head.amount ? m_amount->text() + u' ' + m_currency->text() : m_head.title));
     setAccessibleDescription(m_head.pending ? tr("A request is pending approval.") : QString());
     update();
 }
@@ -122,14 +127,16 @@ void InspectorHeader::paintEvent(QPaintEvent*)
     QPainter painter(this);
     const QRect line = m_age->geometry();
     const int size = px(16);
-    drawShape(painter, QRect(line.left(), line.center().y() - size / 2 + 1, size, size), m_head.shape,
+    drawShape(painter, QRect(line.left(), line.center().y() - size / 2 + 1, size, size), m_head.status.shape,
               Strength::Subject, t);
     painter.setFont(faceFont(Face::Block, QFont::Bold));
-    painter.setPen(wordColorOf(m_head.shape, Strength::Subject, t));
-    painter.drawText(QPoint(line.left() + px(24), baselineOf(line)), m_head.status);
+    painter.setPen(wordColorOf(m_head.status.shape, Strength::Subject, t));
+    painter.drawText(QPoint(line.left() + px(24), baselineOf(line)), m_head.status.word);
+    if (m_id->isHidden())
+        drawHairline(painter, rect(), Qt::BottomEdge, t.line);
     if (!m_head.pending)
         return;
-    const int word = QFontMetrics(faceFont(Face::Block, QFont::Bold)).horizontalAdvance(m_head.status);
+    const int word = QFontMetrics(faceFont(Face::Block, QFont::Bold)).horizontalAdvance(m_head.status.word);
     drawShape(painter, QRect(line.left() + px(24) + word + px(8), line.center().y() - size / 2 + 1, size, size),
               Shape::Waiting, Strength::Subject, t);
 }

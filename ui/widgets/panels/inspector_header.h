@@ -9,20 +9,20 @@
 namespace tekil::ui {
 
 struct InspectorHead {
-    Shape shape = Shape::Processing;
-    QString age; // "for 14 min 44 s", "as of 14:20:46" where it is not current
-    Amount amount;
-    QString id;
+    StateWord status;
+    QString age; // or another note: "for 14 min 44 s", "due 2026-03-06"
     QString title;    // "Invoice 45982"
     QString subtitle; // "sale · shop · account 101"
+    std::optional<Amount> amount;
+    QString id = {};
     bool pending = false; // a request waits for this record: a clock stands beside the state
-    QString status = {}; // if it is not the shape's own word
 };
 
 class InspectorHeader : public QWidget {
     Q_OBJECT
 public:
-    explicit InspectorHeader(QWidget* parent = nullptr);
+    // Only an operation has an ID, a summary and its own window. Other records have longer titles, below the amount.
+    explicit InspectorHeader(bool isOperation = true);
     void setHead(const InspectorHead& head);
     void setAge(const QString& age);
     void setInOwnWindow(bool own); // then there is nothing to open or close here
