@@ -52,12 +52,13 @@ Result<void> checkInterfaceKept(Transaction& transaction, const Interface& befor
     return {};
 }
 
-// Schema console is always built anew. A view or a parsed function body with * must take up its table's new columns.
+// Schema console is always built anew, which also drops the views that use it. A view or a parsed function body with *
+// must take up its table's new columns.
 bool runsAlways(const sql::Routine& routine)
 {
     const auto has = [&routine](std::string_view text) { return routine.text.find(text) != std::string_view::npos; };
     return routine.name.starts_with("console/") || routine.text.starts_with("-- needs: *")
-           || ((has(" view tekil.") || has("atomic\n")) && (has("* from") || has(".*")));
+           || ((has(" view tekil.") || has("atomic\n")) && (has("* from") || has(".*") || has(" console.")));
 }
 
 Result<void> runRoutines(Transaction& transaction, const Schema& schema, const Checksums& built)
