@@ -34,13 +34,15 @@ begin
         perform tekil.store_closed_day(held.request_id, closing.day, closing.time_zone, closing.starts_at, closing.ends_at);
         insert into tekil.closed_day_item
         select closing.day, i.item, i.kind, i.object_id, i.provider_id, i.detail,
-               case when i.kind <> 'clearing' then i.amount_minor else coalesce((
+               case when i.item like 'case/%' then tekil.case_amount(i.object_id::bigint, closing.ends_at)
+                    when i.kind <> 'clearing' then i.amount_minor else coalesce((
                    select -b.closing_minor from tekil.day_balance b join tekil.account_class k on k.purpose = 'clearing'
                     where (b.day, b.account_code, b.currency) = (closing.day, k.code || '-' || i.provider_id, i.currency)), 0) end,
                i.currency, i.since, i.note, i.operator_id, i.carried_at
           from unnest(carried) i
          where i.since < closing.ends_at and (i.since >= closing.starts_at or i.kind not in ('missing_file', 'quarantined_file'));
     end loop;
+    delete from tekil.case_amount_change h where h.changed_at < (select d.ends_at from tekil.closed_day d where d.day = last_day);
     delete from tekil.day_carry c where c.day <= last_day;
     delete from tekil.day_close_progress;
     return row ('executed', null, '{}')::tekil.action_run;

@@ -1,4 +1,4 @@
--- needs: metrics/claim_metric_task notifications/alarm_notification notifications/queue_reminders notifications/purge_notifications
+-- needs: metrics/claim_metric_task notifications/alarm_notification notifications/queue_reminders notifications/purge_notifications inbox/waiting_item
 -- Queues the alarms and waiting approvals that a channel has not had yet. One engine does so at a time, so the ids give the order.
 -- A snoozed alarm waits for the end of its snooze. A request's reason, object and amount are left out: they can describe a customer.
 create or replace function tekil.queue_notifications(moment timestamptz) returns void
@@ -40,7 +40,8 @@ begin
       from unnest(channels) c cross join tekil.action_request r
       join tekil.action_kind k on k.kind = r.kind
       left join tekil.operator o on o.operator_id = r.requested_by
-     where r.state = 'pending' and r.expires_at > moment
+     where cardinality(channels) > 0 and r.expires_at > moment
+       and r.request_id = any (array(select w.object_id::uuid from tekil.waiting_item w where w.kind = 'request' and w.status = 'pending'))
        and not exists (select from tekil.notification n where n.request_id = r.request_id and n.channel_id = c.channel_id)
      order by r.created_at, r.request_id;
 

@@ -43,6 +43,8 @@ QString itemCauseText(const QJsonObject& item)
     if (kind == u"request")
         return item[u"status"] == u"sent_back"_s ? ItemText::tr("Sent back: %1").arg(actions::kindWord(cause))
                                                  : actions::kindWord(cause);
+    if (cause == u"quarantined")
+        return ItemText::tr("Quarantined");
     return kind == u"payout"       ? ItemText::tr("Late payout")
            : kind == u"file"       ? ItemText::tr("Results not applied")
            : kind == u"suggestion" ? ItemText::tr("Suggested match")
@@ -58,6 +60,9 @@ QString itemAdvice(const QJsonObject& item)
     if (kind == u"request")
         return item[u"status"] == u"sent_back"_s ? ItemText::tr("The requester can edit it and submit it again.")
                                                  : ItemText::tr("Another operator must approve or reject it.");
+    if (item[u"cause"] == u"quarantined"_s)
+        return ItemText::tr(
+            "Nothing was imported. Read the reason in the file's record, then import a corrected file.");
     return kind == u"payout"
                ? ItemText::tr("Match this payout to a bank deposit. If there is none, contact the provider.")
            : kind == u"file"       ? ItemText::tr("The results of an uploaded file take effect only after approval.")
