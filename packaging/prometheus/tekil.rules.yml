@@ -100,6 +100,12 @@ groups:
         annotations:
           summary: Fetched settlement rows could not be read, and are not in the ledger.
           next_step: Read the reasons in the provider's latest files on the Reconciliation page.
+      - alert: TekilPayoutLate
+        expr: job:alarm_firing:max{alarm="payout_late"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A payout has not reached the bank after three business days.
+          next_step: Import the bank statement. If the deposit is missing, contact the provider.
       - alert: TekilMixedBrokers
         expr: job:alarm_firing:max{alarm="mixed_brokers"} == 1
         labels: {severity: warning}

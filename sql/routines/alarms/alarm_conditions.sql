@@ -1,4 +1,4 @@
--- needs: refusals/refusing_providers secrets/key_problems overview/oldest_unknown_payments overview/open_withdrawal
+-- needs: refusals/refusing_providers secrets/key_problems overview/oldest_unknown_payments overview/open_withdrawal inbox/waiting_item
 -- The alarms that follow directly from stored state. Engines record their history; consoles also read them live, so they
 -- show while no engine runs. An acknowledgement holds until worsened_at passes it.
 -- PL/pgSQL keeps the plan, which takes longer to make than to run.
@@ -55,6 +55,12 @@ begin
     union all
     select 'case', c.severity, case c.severity when 'critical' then 2 else 3 end, count(*), min(c.opened_at), max(c.opened_at), null
       from tekil.reconciliation_case c where c.state = 'open' or c.is_refund_due group by c.severity
+    union all
+    select 'payout_late', v.name, 3, w.payouts, (console.due_day(w.first_day, 3) + 1)::timestamptz,
+           (console.due_day(w.last_day, 3) + 1)::timestamptz, null
+      from (select x.provider_id, count(*) as payouts, min(x.opened_at)::date as first_day, max(x.opened_at)::date as last_day
+              from tekil.waiting_item x where x.kind = 'payout' group by x.provider_id) w
+      join tekil.provider v using (provider_id)
     union all
     select 'dispute_deadline', v.name, 2, count(*), min(a.since), max(a.since), null
       from tekil.dispute d join tekil.provider v using (provider_id)

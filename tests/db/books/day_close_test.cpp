@@ -23,7 +23,7 @@ public:
               std::pair("payment", "created_at"), std::pair("payment", "completed_at"),
               std::pair("refund", "created_at"), std::pair("idempotency_record", "created_at"),
               std::pair("reconciliation_case", "opened_at"), std::pair("settlement_file", "imported_at"),
-              std::pair("clearing_open_item", "since")})
+              std::pair("clearing_open_item", "since"), std::pair("case_amount_change", "changed_at")})
             updates += "update tekil."s + table + " set " + column + " = " + test::quoted(moment) + " where " + column
                        + " > now() - interval '1 hour';";
         sql(updates + "commit");
@@ -112,6 +112,53 @@ class DayCloseTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void eachDayCarriesTheDebtOfItsEnd()
+    {
+        ClosingBooks books;
+        QCOMPARE(books.close("2024-03-01"), "executed"s);
+        const Wanted toppedUp = books.topUp("t1", 5'000);
+        books.spend(5'000);
+        books.event(toppedUp, "disputed", "dp_1", "20.00");
+        books.moveTo("2024-03-02 15:00+03");
+        books.event(toppedUp, "disputed", "dp_2", "10.00");
+        books.moveTo("2024-03-03 15:00+03");
+        books.event(toppedUp, "dispute_won", "dp_1", "20.00"); // today
+        const auto debts = [&books] {
+            return books.sql("select string_agg(amount_minor::text, ' ' order by n) from generate_series(0, 1) n, "
+                             "console.day_items(date '2024-03-02' + n) where kind = 'debt'");
+        };
+        QCOMPARE(books.sql("select owed_minor from tekil.debt"), "1000"s);
+        QCOMPARE(debts(), "2000 3000"s);
+        QCOMPARE(books.close("2024-03-03"), "executed"s);
+        QCOMPARE(debts(), "2000 3000"s);
+    }
+
+    void theChecklistAndTheInboxListTheSameWork()
+    {
+        ClosingBooks books;
+        books.unknown("u1", 700);
+        books.strayEvent("captured", "B-9", "5.00");
+        books.sql("update tekil.reconciliation_case set state = 'resolved', resolved_at = now(), is_refund_due = true");
+        books.moveTo("2024-03-01 15:00+03");
+        QCOMPARE(books.sql("select count(*) from console.inbox"), "2"s);
+        QCOMPARE(books.sql(
+                     "select string_agg(item || amount_minor, ' ' order by item) from console.day_items('2024-03-01')"),
+                 books.sql("select string_agg(item_id || amount_minor, ' ' order by item_id) from console.inbox"));
+    }
+
+    void aQuarantinedFileWaitsUntilItsDayIsClosed()
+    {
+        ClosingBooks books;
+        std::string file = bankFile({SettlementBooks::lineOf(books.topUp("t1", 500), "B-1")});
+        const std::size_t line = file.find("charge,");
+        must(importInto(books, file.erase(line, file.find('\n', line) + 1 - line)));
+        const std::string day = books.sql("select current_date - 3");
+        books.moveTo(day + " 12:00+03");
+        QCOMPARE(books.sql("select string_agg(kind || ' ' || cause, ',') from console.inbox"), "file quarantined"s);
+        QCOMPARE(books.close(day), "executed"s);
+        QCOMPARE(books.sql("select count(*) from console.inbox"), "0"s);
+    }
+
     void aDayHasTheSameFiguresBeforeAndAfterItsClose()
     {
         ClosingBooks books;
@@ -145,6 +192,9 @@ private Q_SLOTS:
         QCOMPARE(books.checklist("2024-03-06").find("late_payout"), std::string::npos);
         QVERIFY2(books.checklist("2024-03-07").find("late_payout 1773380") != std::string::npos,
                  books.checklist("2024-03-07").c_str());
+        const std::string alarms = "select string_agg(items || ' ' || began_at::date, ',') from "
+                                   "tekil.alarm_conditions(now()) where kind = 'payout_late'";
+        QCOMPARE(books.sql(alarms), "1 2024-03-08"s);
     }
 
     void everyItemIsResolvedOrCarriedBeforeTheClose()
@@ -184,10 +234,10 @@ private Q_SLOTS:
         QCOMPARE(books.act("resolve_not_charged", unknown.id.text()), "executed"s);
         QCOMPARE(books.decide("fin1", asked).state, "approved"s);
         QCOMPARE(books.executeClose(), "executed"s);
-        QCOMPARE(books.checklist("2024-03-01"), "clearing 2900 known, debt 1000 known, missing_file known, suspense "
+        QCOMPARE(books.checklist("2024-03-01"), "clearing 2900 known, debt 5000 known, missing_file known, suspense "
                                                 "900 known, unknown_refund 300 asked"s);
         QCOMPARE(books.checklist("2024-03-02"),
-                 "clearing 2900, debt 1000, suspense 900, unknown_refund 300 still asked"s);
+                 "clearing 2900, debt 5000, suspense 900, unknown_refund 300 still asked"s);
         QCOMPARE(must(books.as("sup1").exec("select count(note) || ' ' || min(carried_by) from "
                                             "console.day_items('2024-03-01')"))
                      .text(0, 0),
