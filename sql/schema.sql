@@ -524,6 +524,13 @@ CREATE TABLE business_identity (
     CONSTRAINT business_identity_pkey PRIMARY KEY (merchant_id, invoice_id, payment_type)
 ) WITH (autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 
+CREATE TABLE case_amount_change (
+    case_id bigint NOT NULL,
+    changed_at timestamp with time zone NOT NULL,
+    earlier_minor bigint NOT NULL
+);
+CREATE INDEX case_amount_change_case ON case_amount_change USING btree (case_id, changed_at);
+
 CREATE TABLE case_booking (
     provider_id bigint NOT NULL,
     movement text NOT NULL,
@@ -1694,6 +1701,7 @@ CREATE INDEX payment_merchant ON payment USING btree (merchant_id, created_at NU
 CREATE INDEX payment_merchant_failed ON payment USING btree (merchant_id, created_at NULLS FIRST) WHERE (decline_code IS NOT NULL OR failure_code IS NOT NULL) AND stage IS NULL;
 CREATE INDEX payment_merchant_stage ON payment USING btree (merchant_id, stage, created_at NULLS FIRST) WHERE stage <> 'Completed'::text;
 CREATE INDEX payment_stage ON payment USING btree (stage, created_at, operation_id) WHERE stage IS NOT NULL;
+CREATE INDEX payment_unknown_reason ON payment USING btree (operation_id) INCLUDE (unknown_reason) WHERE unknown_reason IS NOT NULL;
 CREATE TRIGGER clearing_change AFTER UPDATE OF status ON payment FOR EACH ROW WHEN (new.source <> 'account'::text AND new.status = 'Completed'::text) EXECUTE FUNCTION queue_clearing_change();
 CREATE TRIGGER derived_history AFTER UPDATE ON payment FOR EACH ROW WHEN (old.is_compact AND old.completed_at IS NOT NULL) EXECUTE FUNCTION keep_derived_history();
 CREATE TRIGGER insight_added AFTER INSERT ON payment FOR EACH ROW WHEN (new.created_at < (clock_timestamp() - '00:00:20'::interval)) EXECUTE FUNCTION log_insight_change();
@@ -2194,6 +2202,7 @@ CREATE INDEX reconciliation_case_operation ON reconciliation_case USING btree (o
 CREATE INDEX reconciliation_case_pending ON reconciliation_case USING btree (case_id) WHERE state = 'open'::text OR is_refund_due;
 CREATE INDEX reconciliation_case_subject ON reconciliation_case USING btree (subject) WHERE operation_id IS NULL;
 CREATE INDEX reconciliation_case_written_off ON reconciliation_case USING btree (provider_id) WHERE written_off_minor <> 0;
+CREATE TRIGGER amount_changed AFTER UPDATE OF at_risk_minor ON reconciliation_case FOR EACH ROW WHEN (new.at_risk_minor <> old.at_risk_minor) EXECUTE FUNCTION keep_case_amount();
 CREATE TRIGGER clearing_change AFTER UPDATE OF written_off_minor ON reconciliation_case FOR EACH ROW WHEN (new.written_off_minor <> old.written_off_minor) EXECUTE FUNCTION queue_clearing_change();
 CREATE TRIGGER notify_consoles AFTER INSERT OR UPDATE ON reconciliation_case FOR EACH ROW EXECUTE FUNCTION notify_consoles('work', 'alarms');
 CREATE UNIQUE INDEX reconciliation_case_open ON reconciliation_case USING btree (kind, subject) WHERE state = 'open'::text;

@@ -183,9 +183,11 @@ private:
         constexpr int kRounds = 9;
         auto* page = qobject_cast<inbox::InboxPage*>(m_window->page(u"inbox"_s));
         const auto hasRows = [page] { return page->model()->status().kind != RecordStatus::Kind::Loading; };
-        const auto first = time(u"the inbox"_s, [this] { m_window->showPage(u"inbox"_s); }, hasRows);
-        if (!first || !until([page] { return page->summary().isRead; }))
+        const auto first = time(u"the inbox"_s, [this] { m_window->showPage(u"inbox"_s); }, hasRows, -1);
+        const auto causes = time(u"its causes"_s, [] {}, [page] { return page->summary().isRead; });
+        if (!first || !causes)
             return false;
+        m_result.times.firstCausesUs = *first + *causes;
         m_result.times.firstInboxUs = *first;
         m_result.times.waitingItems = page->summary().all.items;
         for (int round = 0; round < kRounds; ++round) {

@@ -27,7 +27,7 @@ struct DeskTimes {
     // From a link until its record is painted.
     QVector<qint64> recordsUs;
     // Until the inbox's rows are painted, the first time and then in each round; and until its causes are too.
-    qint64 firstInboxUs = 0, waitingItems = 0;
+    qint64 firstInboxUs = 0, firstCausesUs = 0, waitingItems = 0;
     QVector<qint64> inboxUs, wholeInboxUs;
     // From the filter until its first rows are painted.
     QVector<TimedStep> filters;

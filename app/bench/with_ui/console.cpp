@@ -86,8 +86,10 @@ void tell(const ui::bench::DeskTimes& times, Report& report)
     report.figure("recordMax", "the slowest of them", milliseconds(times.recordsUs, 1000), "ms");
     report.circumstance("waitingItems", "items in the inbox", std::to_string(times.waitingItems));
     report.figure("inboxFirst", "the inbox's rows painted, the first time", milliseconds(times.firstInboxUs), "ms");
+    report.figure("wholeInboxFirst", "its ages and causes too", milliseconds(times.firstCausesUs), "ms");
     report.figure("inboxP50", "the inbox's rows painted, p50", milliseconds(times.inboxUs, 500), "ms");
-    report.figure("wholeInboxP50", "its rows, ages and causes, p50", milliseconds(times.wholeInboxUs, 500), "ms");
+    report.figure("wholeInboxP50", "a refresh of its rows, ages and causes, p50", milliseconds(times.wholeInboxUs, 500),
+                  "ms");
     int filter = 0, page = 0;
     for (const ui::bench::TimedStep& step : times.filters)
         report.figure("filter" + std::to_string(++filter),

@@ -21,7 +21,7 @@ select page.item_id, page.opened_us, page.weight::text, :as_of::bigint, (select 
 {{order}}
          limit :limit) page
 --@ where unknown
-   and u.record_id is not null and u.status = 'Unknown'
+   and u.kind in ('payment', 'refund', 'withdrawal')
 --@ where kind
    and u.kind = :kind
 --@ where assignee

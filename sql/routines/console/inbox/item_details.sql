@@ -17,8 +17,19 @@ begin
     can_ask := false;
     case item_kind
     when 'payment' then
-        select u.request_id, u.can_ask, u.recovery_tries, u.asked_us, u.due_us, u.is_worked_on
-          into request_id, can_ask, inquiries, asked_us, due_us, is_asking from console.unknown_payment u where u.operation_id = id;
+        -- A charge is read directly, in a third of the time that console.unknown_payment needs to start its plan.
+        select (select v.can_inquiry or v.can_idempotent from tekil.provider v where v.provider_id = k.provider_id), k.recovery_tries,
+               (select (extract(epoch from e.at) * 1000000)::bigint from tekil.key_event e
+                 where e.merchant_id = k.merchant_id and e.idempotency_key = k.idempotency_key and e.kind = 'inquiry'
+                 order by e.event_id desc limit 1),
+               (extract(epoch from k.locked_until) * 1000000)::bigint, k.lease_holder is not null and k.locked_until > statement_timestamp(),
+               (select q.request_id from tekil.payment_request q where q.operation_id = id and q.is_open order by q.created_at desc limit 1)
+          into can_ask, inquiries, asked_us, due_us, is_asking, request_id
+          from tekil.idempotency_record k where k.operation_id = id and k.kind = 'payment';
+        if not found then
+            select u.request_id, u.can_ask, u.recovery_tries, u.asked_us, u.due_us, u.is_worked_on
+              into request_id, can_ask, inquiries, asked_us, due_us, is_asking from console.unknown_payment u where u.operation_id = id;
+        end if;
     when 'refund', 'withdrawal' then
         select v.can_inquiry, k.recovery_tries, (extract(epoch from k.locked_until) * 1000000)::bigint,
                k.lease_holder is not null and k.locked_until > statement_timestamp()
