@@ -137,8 +137,8 @@ QVector<Comparison> tabRows(const Reading& reading, Figure figure)
 
 QString declineName(const QString& code)
 {
-    if (code == u"not_charged") // the rollups do not keep the source
-        return BreakdownText::tr("Not charged, by settlement file or approval");
+    if (code.startsWith(u"not_charged/"))
+        return BreakdownText::tr("Not charged: %1", "its source").arg(payments::sourceOfOutcome(code.section(u'/', 1)));
     const QString sentence = payments::codeSentence(code);
     return sentence.isEmpty() ? code : sentence;
 }

@@ -50,7 +50,10 @@ void addFigures(TableExport& table)
 
 void addDeclines(TableExport& table)
 {
-    table.useField(u"code"_s, ColumnKind::Text, 1, ExportText::tr("Code"));
+    const auto code = [](const Row& row) {
+        return row.text(1).startsWith(u"not_charged/") ? u"not_charged"_s : row.text(1);
+    };
+    table.setColumn(u"code"_s, ColumnKind::Text, code, ExportText::tr("Code"));
     table.setColumn(
         u"reason"_s, ColumnKind::Text, [](const Row& row) { return declineName(row.text(1)); },
         ExportText::tr("Reason"));

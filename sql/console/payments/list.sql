@@ -100,9 +100,11 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ hint case
    || jsonb_build_object('own_index', true)
 --@ where reason
-   and p.ledger_status = 'Failed' and coalesce(p.decline_code, p.failure_code) = :reason
+   and p.ledger_status = 'Failed'
+   and coalesce(p.decline_code, p.failure_code) = case when :reason::text ^@ 'not_charged/' then 'not_charged' else :reason end
+   and (not :reason::text ^@ 'not_charged/' or :reason = 'not_charged/' || console.outcome_source(p.operation_id))
 --@ hint reason
-   || jsonb_build_object('reason', :reason::text)
+   || jsonb_build_object('reason', case when :reason::text ^@ 'not_charged/' then 'not_charged' else :reason end)
 --@ where refunded_yes
    and p.refunded_minor > 0
 --@ hint refunded_yes

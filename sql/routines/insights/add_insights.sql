@@ -1,4 +1,4 @@
--- needs: insights/insight_widths insights/provider_response insights/disputed_payment
+-- needs: insights/insight_widths insights/provider_response insights/disputed_payment records/outcome_source
 -- Adds the payments created in [since, until) to the rollups, and applies the logged changes `changes`. Returns the number of
 -- payments added. It is one statement, so the changes that it discards are exactly those that its payments already show.
 create or replace function tekil.add_insights(since timestamptz, until timestamptz, changes bigint[]) returns bigint
@@ -38,7 +38,8 @@ begin
         select floor(date_part('epoch', i.created_at) / 900)::bigint * 900 as quarter, i.merchant_id, i.provider_id, i.currency, i.sign,
                0 as disputed, case when i.status = 'Failed' and i.stage = 'Canceled' then i.stage
                                    when i.completed_at is null then coalesce(i.stage, i.status) else i.status end as outcome,
-               i.code, i.charged_minor, i.refunded_minor, r.ms, r.is_slow,
+               case i.code when 'not_charged' then concat_ws('/', i.code, tekil.outcome_source(i.operation_id)) else i.code end as code,
+               i.charged_minor, i.refunded_minor, r.ms, r.is_slow,
                i.stage is not null and i.completed_at is not null
                    and exists (select from tekil.staged_payment s where s.payment_id = i.operation_id and s.return_url is not null offset 0)
                    as is_ended_checkout

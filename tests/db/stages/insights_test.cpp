@@ -129,6 +129,22 @@ private Q_SLOTS:
                  rolledUp().c_str());
     }
 
+    void notChargedIsCountedBySource()
+    {
+        const auto manual = charge("unknown"), settled = charge("unknown");
+        m_shop->resolve(manual, "not_charged");
+        age();
+        QTRY_VERIFY(catchUp());
+        sql("update tekil.provider_attempt set send_before = now() - interval '1 s'");
+        sql("select tekil.end_unknown_payment('" + settled->id.text()
+            + "', 'not_charged', null, 'settlement', 'f', now())");
+        QTRY_VERIFY(catchUp());
+        QCOMPARE(sql("select string_agg(code || '=' || payments, ' ' order by code) from " + periods()
+                     + ", console.insight_reasons(froms, untils, '', '', '') where slot = 1"),
+                 "not_charged/operator=1 not_charged/settlement=1"s);
+        QCOMPARE(rolledUp(), recounted());
+    }
+
     void aBackfillSurvivesChangesAndLostSteps()
     {
         std::vector<OperationPtr> unknown;

@@ -102,15 +102,6 @@ QString moneyOf(const PaymentRecord& record)
     return formatter().money(record.amountMinor, record.exponent, record.currency);
 }
 
-QString sourceOfOutcome(const QString& code)
-{
-    return code == u"provider"     ? Words::tr("Provider")
-           : code == u"settlement" ? Words::tr("Settlement file")
-           : code == u"operator"   ? Words::tr("Operator")
-           : code == u"engine"     ? u"Tekil"_s
-                                   : QString();
-}
-
 QString nextActionText(const QString& code)
 {
     static const QHash<QString, const char*> texts{
@@ -127,6 +118,15 @@ QString nextActionText(const QString& code)
 }
 
 } // namespace
+
+QString sourceOfOutcome(const QString& code)
+{
+    return code == u"provider"     ? Words::tr("Provider")
+           : code == u"settlement" ? Words::tr("Settlement file")
+           : code == u"operator"   ? Words::tr("Operator")
+           : code == u"engine"     ? u"Tekil"_s
+                                   : QString();
+}
 
 QString codeSentence(const QString& code)
 {

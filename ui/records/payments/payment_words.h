@@ -31,5 +31,6 @@ QVector<Fact> requestFactsOf(const PaymentRecord& record);
 
 // A clean text for a ticket: no customer, no description, no bodies.
 QString ticketSummaryOf(const PaymentRecord& record);
+QString sourceOfOutcome(const QString& code);
 
 } // namespace tekil::ui::payments
