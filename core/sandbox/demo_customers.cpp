@@ -35,8 +35,8 @@ bool hasSalary(std::size_t index)
 std::int64_t typicalMinorOf(std::string_view currency)
 {
     if (currency == "TRY")
-        return 25'000;
-    return currency == "KWD" ? 6'000 : 2'500;
+        return 250'000;
+    return currency == "KWD" ? 60'000 : 25'000;
 }
 
 Result<void> openAccounts(db::Connection& owner)
@@ -47,8 +47,9 @@ Result<void> openAccounts(db::Connection& owner)
         names.push_back(std::string(kGivenNames.at(i % kGivenNames.size())) + " "
                         + kFamilyNames.at(i % kFamilyNames.size()));
         currencies.push_back(currencyOf(i));
-        const auto payments = static_cast<std::int64_t>(hasSalary(i) ? 45 + i * 37 % 131 : 2);
-        balances.push_back(payments * typicalMinorOf(currencies.back()));
+        const auto payments = static_cast<std::int64_t>(45 + i * 37 % 131);
+        const std::int64_t typical = typicalMinorOf(currencies.back());
+        balances.push_back(hasSalary(i) ? payments * typical : typical / 50);
     }
     const auto opened = owner.run(sql::demo::customers::open, db::Params().add(names).add(currencies).add(balances));
     return opened ? Result<void>() : opened.error();

@@ -86,14 +86,14 @@ Result<void> StagedTraffic::leaveExpiringHold()
 
 Result<void> StagedTraffic::playRound()
 {
-    const std::int64_t lira = 120 + 37 * ++m_round % 400;
+    const std::int64_t lira = 12 + 7 * ++m_round % 40;
     if (const auto page = startPayment(true, lira))
         m_world.banks.at(kModernBank)->actAsCustomer(*page, CustomerAction::Approve);
-    startPayment(true, lira + 45);
-    if (const auto hold = startPayment(false, lira + 90))
+    startPayment(true, lira + 5);
+    if (const auto hold = startPayment(false, lira + 9))
         post("/payments/" + *hold + "/capture", JsonWriter().member("amount", std::to_string(lira)).take(),
              "Completed");
-    if (const auto hold = startPayment(false, lira + 15))
+    if (const auto hold = startPayment(false, lira + 2))
         m_holds.push_back(*hold);
     if (m_holds.size() > kWaitingHolds) {
         const bool cancels = m_round % 2 == 0;

@@ -91,7 +91,8 @@ void Traffic::surge(std::string_view merchant, int payments, int repeatsEach)
 Traffic::Payment Traffic::makePayment(const DemoMerchant& merchant)
 {
     const DemoCustomer& from = m_world.customers[static_cast<std::size_t>(below(std::ssize(m_world.customers)))];
-    const std::int64_t minor = from.typicalMinor / 10 * (5 + below(100)) * (10 + below(100)) / 3'200 * 10;
+    // Live payments are far more frequent than the seeded ones, so they are smaller, and the daily volumes compare.
+    const std::int64_t minor = from.typicalMinor / 1'000 * (15 + below(80)) * (20 + below(80)) / 3'200 * 10;
     const std::string number = std::to_string(m_nextInvoice++);
     const std::string invoice = below(3) == 0 ? "FTR-2026-" + number : number;
     Payment payment;

@@ -100,6 +100,30 @@ private Q_SLOTS:
         walk::signInAs(m_window.get(), u"finance"_s);
         m_window->session()->setPaused(true); // the traffic would keep it reading
     }
+    void anHourOfLiveTrafficIsASmallPartOfASeededDay()
+    {
+        const std::string live = "from tekil.payment where currency = 'TRY' and stage is null and created_at > (select "
+                                 "max(started_at) from tekil.engine_instance)";
+        QTRY_COMPARE_WITH_TIMEOUT(m_demo->sql("select count(*) >= 3 " + live), "t", 120'000);
+        QCOMPARE(m_demo->sql("select avg(amount_minor) * 1200 * 3 < (select sum(amount_minor) / 30 from tekil.payment "
+                             "where currency = 'TRY') "
+                             + live),
+                 "t");
+    }
+
+    void paymentsAreFilteredByTheSourceOfNotCharged()
+    {
+        m_window->showPage(u"payments"_s);
+        const auto count = [this](const QString& reason) {
+            m_window->page()->showFiltered(u"created:..-2d state:failed reason:"_s + reason);
+            settle();
+            return static_cast<ListPage*>(m_window->page())->model()->rowCount();
+        };
+        QCOMPARE(count(u"not_charged/operator"_s), 1);
+        QCOMPARE(count(u"not_charged/settlement"_s), count(u"not_charged"_s) - 1);
+        m_window->page()->showFiltered({});
+    }
+
     void cleanupTestCase()
     {
         m_window.reset();
