@@ -4,14 +4,11 @@ select h.at_us, h.who, h.what, h.note
           from console.action_request r where r.request_id = :request_id::uuid
         union all
         select d.at_us, d.decided_by, d.decision, d.reason from console.action_decision d where d.request_id = :request_id::uuid
-        union all -- an objection to an earlier request for the same thing
+        union all
+        select n.at_us, n.written_by, 'note', n.note from console.note n where n.kind = 'request' and n.object_id = :request_id::uuid::text
+        union all
         select d.at_us, d.decided_by, 'earlier_' || d.decision, d.reason
-          from console.action_request r
-         cross join lateral (select x.request_id from console.action_request x
-                              where x.object_id = r.object_id and x.kind = r.kind and x.created_at < r.created_at
-                              order by x.created_at desc limit 5) e
-          join console.action_decision d on d.request_id = e.request_id and d.decision <> 'approve'
-         where r.request_id = :request_id::uuid and r.object_id <> 'new'
+          from console.action_decision d where d.request_id = any (array(select console.objected_requests(:request_id::uuid))) and d.decision <> 'approve'
         union all
         select s.at_us, case when s.cause = 'withdraw' then r.requested_by end, s.to_state, null
           from console.action_step s join console.action_request r on r.request_id = s.request_id

@@ -12,7 +12,7 @@ declare
     needs_file boolean;
 begin
     if kind in ('resolve_many_charged', 'resolve_many_not_charged') and jsonb_typeof(told) = 'object' then
-        told := told - 'references' - 'include' - 'byOperation'; -- tekil.preview_bulk checks them
+        told := told - 'references' - 'include' - 'exclude' - 'byOperation'; -- tekil.preview_bulk checks them
     end if;
     if jsonb_typeof(told) <> 'object' or length(told::text) > 8000 then
         return 'evidence_invalid';

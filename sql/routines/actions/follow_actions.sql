@@ -25,11 +25,13 @@ begin
     loop
         perform tekil.follow_request(held);
     end loop;
-    -- Evidence that arrived after the request must not wait for an approver to find it, and neither must a hold that has ended.
+    -- Evidence that arrived after the request must not wait for an approver to find it, and neither must a hold that has ended,
+    -- or a bulk request with nothing left to resolve.
     for held in
         select * from tekil.action_request r
          where r.state = 'pending'
-           and case when r.kind like 'resolve%' and not r.effect ? 'bulk'
+           and case when r.effect ? 'bulk' then (tekil.preview_bulk(r.kind, r.object_id, r.evidence)).code is not null
+                    when r.kind like 'resolve%'
                     then (select (r.kind like 'resolve\_not\_%' or r.kind = 'resolve_authorized')
                                  and tekil.provider_evidence(s.open_id) <> coalesce(r.effect -> 'providerEvidence', '[]')
                                  or not coalesce(r.effect -> 'contraryEvidence', '[]') @> tekil.contrary_keys(s, r.kind)

@@ -1,9 +1,10 @@
 -- needs: bulk/match_references bulk/resolution_items bulk/payment_request bulk/item_json evidence/outcome_evidence evidence/outcome_subject
 -- The effect of resolving the operations that these references name, given that the provider did or did not execute them.
 -- facts.items lists them, and every reference that is left out with its reason. An operation with a conflict is left out unless its id
--- is in `chosen`. The object id is a hash of the items, so the same id always stands for the same effect.
+-- is in `chosen`; one in `dropped` always is. The object id is a hash of the items, so the same id always stands for the same effect.
 -- Without by_operation the request speaks of charges: a payment with an unknown cancellation is either not charged or left out.
-create or replace function tekil.preview_new_bulk(executed boolean, names text[], chosen jsonb, by_operation boolean) returns tekil.action_look
+create or replace function tekil.preview_new_bulk(executed boolean, names text[], chosen jsonb, dropped jsonb, by_operation boolean)
+    returns tekil.action_look
     language plpgsql stable
     set search_path = pg_catalog
     set jit = off
@@ -19,7 +20,8 @@ begin
          cross join lateral (select x.id, x.operation from tekil.outcome_subject x where x.id = m.operation_id offset 0) s),
     items as materialized (
         select i.*, (select j.facts from tekil.item_json j where j.operation_id = i.operation_id) as facts,
-               case when exists (select from tekil.payment_request q join tekil.action_request r on r.request_id = q.request_id
+               case when dropped ? i.operation_id::text then 'excluded'
+                    when exists (select from tekil.payment_request q join tekil.action_request r on r.request_id = q.request_id
                                   where q.operation_id = i.operation_id and q.is_open
                                     and r.kind in ('resolve_charged', 'resolve_not_charged', 'resolve_authorized', 'force_match',
                                                    'resolve_many_charged', 'resolve_many_not_charged') offset 0)
@@ -66,4 +68,4 @@ begin
     return look;
 end
 $$;
-revoke all on function tekil.preview_new_bulk(boolean, text[], jsonb, boolean) from public;
+revoke all on function tekil.preview_new_bulk(boolean, text[], jsonb, jsonb, boolean) from public;

@@ -73,6 +73,19 @@ class BulkTest : public QObject {
     }
 
 private Q_SLOTS:
+    void aRequestShrinksWithItsItemsAndEndsWithTheLast()
+    {
+        ActionDesk desk("shrinking");
+        const Wanted first = desk.unknown("u1", 100), second = desk.unknown("u2", 200);
+        const Said request = desk.request("ops1", bulk("not_charged", {"u1", "u2"}));
+        resolveElsewhere(desk, first);
+        desk.follow();
+        QCOMPARE(desk.sql("select amount_minor from console.inbox where kind = 'request'"), "200"s);
+        resolveElsewhere(desk, second);
+        desk.follow();
+        QCOMPARE(desk.stateOf(request), "stale object_state"s);
+    }
+
     void referencesNameUnknownPaymentsAndTheRestIsListed()
     {
         ActionDesk desk("references");

@@ -53,6 +53,39 @@ class RequestFormsTest : public ConsoleTest {
     }
 
 private Q_SLOTS:
+    void aReturnedBulkRequestIsEditedInItsTableAndKeepsTheObjection()
+    {
+        const QString kind = u"resolve_many_not_charged"_s;
+        QStringList ids;
+        for (const char* invoice : {"1", "2", "3", "4"})
+            ids << qt(m_console->seed().payment("Unknown", invoice, 100));
+        const auto submitWithout = [](RequestDialog* form, const QString& id, int before) {
+            QTRY_VERIFY(form->actButton()->text().contains(u"%1 payments"_s.arg(before)));
+            form->bulkView()->table()->select(id);
+            QCOMPARE(form->bulkView()->includeButton()->text(), u"Leave out"_s);
+            form->bulkView()->includeButton()->click();
+            form->reasonField()->setPlainText(u"Outage"_s);
+            form->evidenceField()->setPlainText(u"Ticket 4471"_s);
+            QTRY_VERIFY(form->actButton()->text().contains(u"%1 payments"_s.arg(before - 1)));
+            form->actButton()->click();
+        };
+        submitWithout(openForm(kind, bulkSubject(kind, ids)), ids.at(0), 4);
+        QTRY_VERIFY(!pending().empty());
+        const std::string request = pending();
+        m_console->sql(
+            "set session authorization finance1; select console.decide_action(gen_random_uuid(), request_id, "
+            "version, effect_hash, 'send_back', 'Not invoice 2') from console.action_request");
+        const ApprovalsPage* page = approvals(u"operations1"_s, request);
+        page->detail()->editButton()->click();
+        auto* form = openDialog<RequestDialog>();
+        QVERIFY(!form->ownFields());
+        submitWithout(form, ids.at(1), 3);
+        QTRY_VERIFY(textsUnder(page->detail()).contains(u"finance1 sent back an earlier request\nNot invoice 2"_s));
+        QCOMPARE(m_console->sql("select string_agg(invoice_id, ' ' order by invoice_id) from console.unknown_payment "
+                                "where request_id is not null"),
+                 "3 4"s);
+    }
+
     void formAndApprovalShowASuggestedCharge()
     {
         const std::string payment = m_console->seed().payment("Unknown", "77", 12'787);

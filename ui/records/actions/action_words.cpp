@@ -415,6 +415,8 @@ QString eventWords(const RequestEvent& event)
         return Words::tr("rejected");
     if (what == u"send_back"_s)
         return Words::tr("sent back");
+    if (what == u"note"_s)
+        return Words::tr("added a note");
     if (what.startsWith(u"earlier_"))
         return what.endsWith(u"reject") ? Words::tr("rejected an earlier request")
                                         : Words::tr("sent back an earlier request");

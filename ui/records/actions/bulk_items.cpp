@@ -55,6 +55,8 @@ QString omissionText(const QJsonObject& item)
         return ItemText::tr("Matches several payments. Use the payment ID.");
     if (code == u"other_amount")
         return ItemText::tr("The amounts differ. Resolve it by itself.");
+    if (code == u"excluded")
+        return ItemText::tr("You left it out.");
     if (code == u"open_request")
         return ItemText::tr("Another request is open.");
     if (code == u"no_outcome")
@@ -110,7 +112,7 @@ QVector<Column> bulkColumns()
             {u"amount"_s, ItemText::tr("Amount"), ColumnKind::Money, 80},
             {u"currency"_s, {}, ColumnKind::Currency, 44},
             {u"invoice"_s, ItemText::tr("Invoice"), ColumnKind::Text, 88},
-            {u"remark"_s, ItemText::tr("Details"), ColumnKind::Text, 160},
+            {.id = u"remark"_s, .title = ItemText::tr("Details"), .width = 160, .whole = true},
             {.id = u"merchant"_s, .title = ItemText::tr("Merchant"), .width = 90, .dropOrder = 1, .secondary = true},
             {.id = u"provider"_s, .title = ItemText::tr("Provider"), .width = 90, .dropOrder = 2, .secondary = true},
             {.id = u"payment"_s, .title = ItemText::tr("ID"), .kind = ColumnKind::Id, .dropOrder = 3}};

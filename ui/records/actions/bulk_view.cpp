@@ -42,8 +42,9 @@ BulkView::BulkView(Session* session)
     selected->addWidget(m_include, 0, Qt::AlignTop);
     column->addLayout(selected);
     connect(m_include, &Button::clicked, this, [this] {
-        if (!m_chosen.removeOne(m_table->currentId()))
-            m_chosen << m_table->currentId();
+        QStringList& ids = m_optional.contains(m_table->currentId()) ? m_chosen : m_excluded;
+        if (!ids.removeOne(m_table->currentId()))
+            ids << m_table->currentId();
         Q_EMIT choiceChanged();
     });
     connect(m_table, &RecordTable::currentChanged, this, &BulkView::showRemark);
@@ -152,8 +153,11 @@ void BulkView::showRemark()
 {
     const int row = m_model->rowOf(m_table->currentId());
     m_remark->setText(row < 0 ? QString() : m_model->raw(row, m_model->columnOf(u"remark"_s)).toString());
-    m_include->setVisible(m_optional.contains(m_table->currentId()));
-    m_include->setText(m_chosen.contains(m_table->currentId()) ? tr("Leave out") : tr("Include anyway"));
+    const bool isIncluded = row >= 0 && m_model->raw(row, 0).value<StateWord>().code == u"waiting";
+    const bool isOptional = m_optional.contains(m_table->currentId());
+    m_include->setVisible(m_head.id.isEmpty()
+                          && (isIncluded || isOptional || m_excluded.contains(m_table->currentId())));
+    m_include->setText(isIncluded ? tr("Leave out") : isOptional ? tr("Include anyway") : tr("Include"));
 }
 
 } // namespace tekil::ui::actions

@@ -30,6 +30,8 @@ public:
 
     QJsonObject current() const { return m_current; } // see BulkItems
     QStringList chosen() const { return m_chosen; } // the ids to include despite a conflict
+    QStringList excluded() const { return m_excluded; }
+    void setExcluded(const QStringList& ids) { m_excluded = ids; }
     Button* includeButton() const { return m_include; }
     RecordTable* table() const { return m_table; }
     QProgressBar* progress() const { return m_progress; }
@@ -52,7 +54,7 @@ private:
     SnapshotModel* m_model;
     RecordTable* m_table;
     Button* m_include;
-    QStringList m_optional, m_chosen;
+    QStringList m_optional, m_chosen, m_excluded;
     QJsonObject m_bulk, m_current;
     QJsonArray m_items;
     RequestHead m_head; // without an id for a preview

@@ -115,6 +115,8 @@ void RequestDialog::fillFrom(const RequestRecord& request)
         m_amount->setText(typedAmount(request.head.amount->minor, m_subject.amount.exponent, formatter().language()));
     if (m_fields)
         m_fields->setMembers(request.members);
+    if (m_bulk)
+        m_bulk->setExcluded(request.members[u"exclude"].toVariant().toStringList());
     m_reason->setPlainText(request.reason);
     m_evidence->setPlainText(request.evidenceText);
     for (const EvidenceFile& file : request.files)
@@ -397,6 +399,8 @@ Wanted RequestDialog::wanted() const
     wanted.evidence.beside = m_fields ? m_fields->members().value_or(QJsonObject()) : m_subject.beside;
     if (m_bulk && !m_bulk->chosen().isEmpty())
         wanted.evidence.beside[u"include"_s] = QJsonArray::fromStringList(m_bulk->chosen());
+    if (m_bulk && !m_bulk->excluded().isEmpty())
+        wanted.evidence.beside[u"exclude"_s] = QJsonArray::fromStringList(m_bulk->excluded());
     if (m_amount && m_amount->text() == m_firstAmount)
         wanted.amountMinor.reset(); // an open capture may be for less than the payment
     return wanted;

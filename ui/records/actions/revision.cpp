@@ -1,5 +1,6 @@
 #include "ui/records/actions/revision.h"
 
+#include "core/base/uuid.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_subject.h"
 
@@ -21,7 +22,9 @@ RequestDialog* revisionDialog(Session* session, const RequestRecord& request, QW
     const RequestHead& head = request.head;
     RequestSubject subject;
     if (isBulk(head.kind)) {
-        subject = bulkSubject(head.kind, {});
+        const QStringList references = request.members[u"references"].toVariant().toStringList();
+        const auto isId = [](const QString& one) { return Uuid::fromText(one.toStdString()).ok(); };
+        subject = bulkSubject(head.kind, std::ranges::all_of(references, isId) ? references : QStringList());
     } else if (actionKind(head.kind).object == ActionObject::Payment && request.members.isEmpty() && head.amount) {
         subject = {head.objectId,
                    head.invoice,
