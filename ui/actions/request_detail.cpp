@@ -329,7 +329,8 @@ QWidget* RequestDetail::buildFooter()
     }
     buttons->addStretch(1);
     left->addLayout(buttons);
-    m_note->setElided(true);
+    m_note->setWordWrap(true);
+    m_note->setMinimumHeight(2 * m_note->fontMetrics().lineSpacing()); // a second line must not move the buttons
     auto* notes = new QHBoxLayout;
     notes->setSpacing(px(12));
     notes->addWidget(m_note, 1);
@@ -657,12 +658,11 @@ void RequestDetail::showFooter()
     m_withdraw->setEnabled(m_session->state().reads() && !underWay && head.id == m_wanted);
     m_edit->setVisible(head.isMine && head.state == RequestState::SentBack && m_record->isReturned);
     m_edit->setEnabled(m_withdraw->isEnabled());
-    m_edit->setText(isRevisable(head) ? tr("Edit and resubmit…") : tr("Enter it again in Setup"));
+    m_edit->setText(tr("Edit and resubmit…"));
     m_note->setText(!blocked.isEmpty() ? blocked
                     : head.kind == u"reverse_payment"_s
                         ? tr("You are approving as %1. A refund cannot be undone.").arg(m_session->facts().login)
                         : tr("You are approving as %1. This cannot be undone.").arg(m_session->facts().login));
-    m_note->setToolTip(m_note->text());
     m_unchanged->setText(head.state != RequestState::Pending || !m_record->now.contains(u"effectHash"_s)
                                  || m_changed->isVisibleTo(this) || isBulk(head.kind)
                              ? QString()
@@ -703,7 +703,7 @@ void RequestDetail::withdraw()
 void RequestDetail::edit()
 {
     if (!isRevisable(m_record->head))
-        return Q_EMIT listWanted(u"setup"_s, {});
+        return Q_EMIT listWanted(u"setup"_s, u"revise:"_s + m_record->head.id);
     RequestDialog* dialog = revisionDialog(m_session, *m_record, this);
     connect(dialog, &RequestDialog::requested, this, [this, old = m_record->head](const QString& id) {
         m_session->acts().submit(withdrawAct(old), this, [this](const ActState&) { Q_EMIT decided(); });

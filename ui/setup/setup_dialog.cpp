@@ -25,14 +25,15 @@ QStringList nameFields()
     return {u"name"_s, u"login"_s, u"existingLogin"_s, u"merchant"_s};
 }
 
-QJsonObject initialValues(const SetupEntry& entry)
+QJsonObject initialValues(const SetupEntry& entry, const QJsonObject& draft = {})
 {
     QJsonObject values{{u"overlapMs"_s, 86'400'000},      {u"timeoutMs"_s, 5'000},
                        {u"keyWindowMs"_s, 86'400'000},    {u"inquiryGraceMs"_s, 30'000},
                        {u"accountKind"_s, u"customer"_s}, {u"sameAccount"_s, false},
                        {u"providerKind"_s, u"generic"_s}, {u"channelKind"_s, u"chat"_s}};
-    for (auto setting = entry.settings.begin(); setting != entry.settings.end(); ++setting)
-        values[setting.key()] = *setting;
+    for (const QJsonObject& given : {entry.settings, draft})
+        for (auto setting = given.begin(); setting != given.end(); ++setting)
+            values[setting.key()] = *setting;
     if (values[u"owner"_s].toString().startsWith(u"•••"_s))
         values.remove(u"owner"_s);
     return values;
@@ -40,11 +41,12 @@ QJsonObject initialValues(const SetupEntry& entry)
 
 } // namespace
 
-SetupDialog::SetupDialog(Session* session, SetupAction action, SetupEntry entry, QWidget* over)
+SetupDialog::SetupDialog(Session* session, SetupAction action, SetupEntry entry, QWidget* over,
+                         const QJsonObject& draft)
     : FormDialog(over, 600), m_session(session), m_action(std::move(action)), m_entry(std::move(entry)),
       m_form(new SetupForm(m_action.mode == SetupAction::Mode::Approval ? m_action.fields + QStringList{u"reason"_s}
                                                                         : m_action.fields,
-                           initialValues(m_entry)))
+                           initialValues(m_entry, draft)))
 {
     const bool needsApproval = m_action.mode == SetupAction::Mode::Approval;
     const bool isLimit = m_action.kind == u"change_limit"_s;
@@ -52,6 +54,9 @@ SetupDialog::SetupDialog(Session* session, SetupAction action, SetupEntry entry,
     QStringList lines{isLimit ? actions::limitTitle(m_entry.id) : m_entry.id, m_action.explanation,
                       needsApproval ? tr("Takes effect after a finance operator other than you approves it.")
                                     : tr("Takes effect immediately.")};
+    if (!draft.isEmpty()
+        && (m_action.secret != SecretKind::None || m_form->has(u"givenApiSecret"_s) || m_form->has(u"channelUrl"_s)))
+        lines.insert(2, tr("The secrets of the earlier request were discarded."));
     lines.removeAll(QString());
     setHeading(title, lines.join(u'\n'));
     body()->addWidget(m_form);

@@ -10,7 +10,7 @@ class SetupPage : public TabbedPage {
     Q_OBJECT
 public:
     explicit SetupPage(Session* session);
-    void showFiltered(const QString& filter) override; // "tab:channel"
+    void showFiltered(const QString& filter) override; // "tab:channel", or "revise:" and a returned request's id
 
     QString id() const override { return QStringLiteral("setup"); }
     QString word() const override { return tr("Setup"); }
@@ -18,6 +18,7 @@ public:
 
 private:
     void retranslate() override;
+    void revise(const Answer& answer);
 
     Session* m_session;
 };

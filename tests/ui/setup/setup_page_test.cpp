@@ -73,6 +73,54 @@ class SetupPageTest : public ConsoleTest {
     }
 
 private Q_SLOTS:
+    void aReturnedChangeReopensItsFormWithItsValues_data()
+    {
+        QTest::addColumn<QString>("form"); // noun, entry and action
+        QTest::addColumn<Values>("values");
+        QTest::newRow("new merchant") << u"merchant//add"_s
+                                      << Values{{u"name"_s, u"kiosk"_s},
+                                                {u"provider"_s, u"bank"_s},
+                                                {u"limit"_s, u"1,500.50"_s}};
+        QTest::newRow("third form of a provider")
+            << u"provider/bank/settlement"_s << Values{{u"feePercent"_s, u"2.5"_s}, {u"feeFixed"_s, u"0"_s}};
+        QTest::newRow("funding") << u"account/101/fund"_s << Values{{u"amount"_s, u"1,250.50"_s}};
+        QTest::newRow("role") << u"operator/support1/role"_s << Values{{u"role"_s, u"operations"_s}};
+        QTest::newRow("limit") << u"limit/alarm_unknown_count/edit"_s << Values{{u"value"_s, u"2500"_s}};
+    }
+    void aReturnedChangeReopensItsFormWithItsValues()
+    {
+        QFETCH(QString, form);
+        QFETCH(Values, values);
+        m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);
+        const auto submit = [](const QPointer<setup::SetupDialog>& dialog) {
+            click(dialog->actButton());
+            settle();
+            if (dialog && dialog->findChild<CopyBox*>())
+                click(dialog->cancelButton());
+        };
+        setup::SetupDialog* dialog = openForm(form.section(u'/', 0, 0), form.section(u'/', 1, 1),
+                                              form.section(u'/', 2));
+        fill(dialog, values + Values{{u"reason"_s, u"needed"_s}});
+        submit(dialog);
+        const std::string request = m_console->sql("select request_id from tekil.action_request");
+        m_console->sql(
+            "set session authorization finance1; select console.decide_action(gen_random_uuid(), request_id, "
+            "version, effect_hash, 'send_back', 'Which ticket?') from console.action_request");
+        m_window->showPage(u"approvals"_s);
+        m_window->page()->open(QString::fromStdString(request));
+        settle();
+        click(m_window->page()->findChild<actions::RequestDetail*>()->editButton());
+        settle();
+        dialog = openDialog<setup::SetupDialog>();
+        QVERIFY(dialog);
+        fill(dialog, {{u"reason"_s, u"ticket 7"_s}});
+        submit(dialog);
+        QTRY_COMPARE(m_console->sql("select string_agg(state || ' ' || reason, ', ' order by created_at) || ': ' || "
+                                    "count(distinct (object_id, amount_minor, evidence)) from tekil.action_request"),
+                     "withdrawn needed, pending ticket 7: 1");
+        QTRY_VERIFY(textsUnder(m_window->page()).contains(u"Which ticket?"_s));
+    }
+
     void aMerchantNeedsNoAccountAndAnothersNeedsAnOverride()
     {
         m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);

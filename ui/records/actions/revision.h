@@ -5,7 +5,7 @@
 
 namespace tekil::ui::actions {
 
-// False for setup changes: they may carry secrets, which are not kept, so they are entered again on the Setup page.
+// False for setup changes, which the Setup page edits in its own forms.
 bool isRevisable(const RequestHead& head);
 RequestDialog* revisionDialog(Session* session, const RequestRecord& request, QWidget* over);
 
