@@ -34,8 +34,8 @@ using namespace std::chrono_literals;
 constexpr auto kLeast = 1000ms; // the doorbell rings more often than an account needs to be read
 constexpr int kSmallWindow = 600; // entries that may be read again every second; more of them seldom
 constexpr auto kReadAll = 10s;
-constexpr int kRows = 4, kRowsWhereLow = 2; // of reservations, before they scroll
-constexpr int kLow = 700;
+constexpr int kRows = 4; // of reservations, before they scroll
+constexpr int kLow = 780; // below this height, the reservations would leave the ledger fewer than ten rows
 
 std::optional<Amount> amountAt(const RecordModel& model, int row, int column)
 {
@@ -149,12 +149,18 @@ void AccountDetail::build()
     column->addWidget(m_balance);
     column->addWidget(m_chart);
     m_holdsScope->setElided(true);
-    row({m_holdsTitle, m_holdsScope}, 10, 8)->setStretch(1, 1);
+    QHBoxLayout* reservations = row({m_holdsTitle, m_holdsScope}, 4, 2);
+    reservations->setStretch(1, 1);
+    reservations->addWidget(m_toggleHolds = new Button({}));
+    connect(m_toggleHolds, &Button::clicked, this, [this] {
+        m_showsHolds = m_holdsPlace->isHidden();
+        showHolds();
+    });
     column->addWidget(m_holdsPlace);
     auto* holds = new QVBoxLayout(m_holdsPlace);
     holds->setContentsMargins(0, 0, 0, 0);
     m_ledgerScope->setElided(true);
-    QHBoxLayout* ledger = row({m_ledgerTitle, m_ledgerScope}, 10, 8);
+    QHBoxLayout* ledger = row({m_ledgerTitle, m_ledgerScope}, 4, 6);
     ledger->setStretch(1, 1);
     m_asOf->setFixedWidth(px(250));
     ledger->addWidget(m_asOf);
@@ -340,9 +346,10 @@ void AccountDetail::showHolds()
     m_held->setNow(m_session->serverNowUs());
     m_held->setAccount(*m_record);
     m_holdsScope->setText(holdsOf(*m_record));
-    const int most = height() < px(kLow) ? kRowsWhereLow : kRows;
-    const int rows = std::min(m_held->rowCount(), most);
-    m_holdsPlace->setVisible(rows > 0);
+    const int rows = std::min(m_held->rowCount(), kRows);
+    m_holdsPlace->setVisible(rows > 0 && m_showsHolds.value_or(height() >= px(kLow)));
+    m_toggleHolds->setEnabled(rows > 0);
+    m_toggleHolds->setText(m_holdsPlace->isHidden() ? tr("Show reservations") : tr("Hide reservations"));
     m_holdsPlace->setFixedHeight(px(28) * (rows + 1) + 1);
 }
 

@@ -99,6 +99,8 @@ private:
     QString m_entry; // whose legs are shown
     QString m_payment;
     qint64 m_other = 0;
+    Button* m_toggleHolds = nullptr;
+    std::optional<bool> m_showsHolds; // once the operator has chosen
 };
 
 // Whether the entries add up to what stands on the account: shape and words, and when that was looked at.

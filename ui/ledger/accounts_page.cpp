@@ -29,7 +29,7 @@ QVector<Column> accountColumns()
 {
     QVector<Column> columns{
         {u"account"_s, AccountsPage::tr("No."), ColumnKind::Text, 68, false, true, false},
-        {u"owner"_s, AccountsPage::tr("Owner"), ColumnKind::Text, 152},
+        {u"owner"_s, AccountsPage::tr("Owner"), ColumnKind::Text, 128},
         {u"reserved"_s, AccountsPage::tr("Reserved"), ColumnKind::Money, 84},
         {u"available"_s, AccountsPage::tr("Available"), ColumnKind::Money, 96, false, false, false},
         {u"currency"_s, {}, ColumnKind::Currency, 44, false, false, false},

@@ -23,7 +23,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 constexpr int kEveryMs = 5'000;
-constexpr int kLineMost = 640; // more than this of one alarm leaves no room for the next
 
 QFont titleFont()
 {
@@ -64,7 +63,7 @@ QSize AlarmLine::sizeHint() const
 {
     const int detail = m_detail.isEmpty() ? 0
                                           : px(12) + QFontMetrics(faceFont(Face::Second)).horizontalAdvance(m_detail);
-    return {std::min(titleWidth() + detail, std::max(minimumSizeHint().width(), px(kLineMost))), px(31)};
+    return {std::max(titleWidth() + detail, minimumSizeHint().width()), px(31)};
 }
 
 QSize AlarmLine::minimumSizeHint() const

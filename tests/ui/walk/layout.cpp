@@ -1,7 +1,9 @@
 #include "tests/ui/walk/layout.h"
 
+#include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
 #include "tests/ui/walk/input.h"
+#include "ui/ledger/account_detail.h"
 #include "ui/lists/list_page.h"
 #include "ui/lists/tabbed_page.h"
 #include "ui/shell/appearance.h"
@@ -36,6 +38,23 @@ QStringList listFaults(const ui::RecordTable* table)
     return rows < kLeastRows ? QStringList{u"the list has room for %1 rows"_s.arg(rows)} : QStringList();
 }
 
+// A status or a column's title must be whole. Free text may be shortened, and then has a tooltip.
+QStringList columnFaults(ui::RecordView* view)
+{
+    const auto* model = qobject_cast<const ui::RecordModel*>(view->model());
+    if (!model || !view->horizontalHeader()->isVisible())
+        return {};
+    QStringList faults;
+    for (const PaintedText& title : textsPaintedBy(*view->horizontalHeader(), QWidget::DrawChildren))
+        if (title.text.endsWith(u'…'))
+            faults << u"the column title %1 is cut"_s.arg(title.text);
+    for (const PaintedText& cell : textsPaintedBy(*view->viewport(), QWidget::RenderFlags()))
+        if (const int column = view->columnAt(static_cast<int>(cell.letters.center().x()));
+            column >= 0 && model->columns().at(column).kind == ui::ColumnKind::State && cell.text.endsWith(u'…'))
+            faults << u"the status %1 is cut"_s.arg(cell.text);
+    return faults;
+}
+
 } // namespace
 
 // A changed text reaches each enclosing layout in a later turn of the event loop.
@@ -54,6 +73,11 @@ QStringList layoutFaults(ui::MainWindow* window, const std::function<void()>& aw
         runEvents();
         QStringList found = labelFaults(window);
         found << listFaults(mainList(window->page()));
+        if (const auto* account = window->page()->findChild<ui::ledger::AccountDetail*>();
+            account && account->ledger()->isVisible())
+            found << listFaults(account->ledger());
+        for (ui::RecordView* view : window->findChildren<ui::RecordView*>())
+            found << columnFaults(view);
         for (const QString& fault : std::as_const(found))
             faults << where + u": "_s + fault;
     };

@@ -73,7 +73,7 @@ bool isRightAligned(ColumnKind kind)
 bool isFigure(const Column& column)
 {
     return column.whole || column.kind == ColumnKind::Money || column.kind == ColumnKind::Number
-           || column.kind == ColumnKind::Time;
+           || column.kind == ColumnKind::Time || column.kind == ColumnKind::State;
 }
 
 int RecordModel::rowOf(const QString& id) const

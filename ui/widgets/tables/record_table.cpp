@@ -437,7 +437,7 @@ int RecordTable::widthOf(int column) const
         return m_widths.value(about.id);
     const QFont font = faceFont(Face::Body, about.kind == ColumnKind::Money ? QFont::Medium : QFont::Normal);
     const int edges = leftPadding(*m_main->horizontalHeader(), column) + px(8) + 1;
-    const int marks = about.whole && about.kind == ColumnKind::State ? px(40) : 0; // its shape, and a pending request's
+    const int marks = about.kind == ColumnKind::State ? px(40) : 0; // its shape, and a pending request's
     return std::max(px(about.width), QFontMetrics(font).horizontalAdvance(m_longest.value(about.id)) + edges + marks);
 }
 

@@ -1,6 +1,7 @@
 // How rows, heads and the current row's ring are painted, and how the keyboard moves through them.
 #include "ui/widgets/tables/record_view.h"
 
+#include "ui/widgets/inputs/controls.h"
 #include "ui/widgets/theme/icons.h"
 
 #include <QDateTime>
@@ -8,6 +9,7 @@
 #include <QMouseEvent>
 #include <QPainter>
 #include <QScrollBar>
+#include <QToolTip>
 
 namespace tekil::ui {
 
@@ -74,6 +76,16 @@ RecordDelegate::RecordDelegate(ChangeMarks* marks, QObject* parent) : QStyledIte
 QSize RecordDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const
 {
     return {px(96), px(28)};
+}
+
+// A shortened cell shows its whole text in a tooltip.
+bool RecordDelegate::helpEvent(QHelpEvent* event, QAbstractItemView* view, const QStyleOptionViewItem& option,
+                               const QModelIndex& index)
+{
+    const QString text = index.data().toString();
+    const bool isCut = QFontMetrics(faceFont(Face::Body)).horizontalAdvance(text) > option.rect.width() - px(24);
+    QToolTip::showText(event->globalPos(), isCut ? plainToolTip(text) : QString(), view->viewport(), option.rect);
+    return true;
 }
 
 void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const

@@ -35,6 +35,7 @@ class RecordDelegate : public QStyledItemDelegate {
     Q_OBJECT
 public:
     RecordDelegate(ChangeMarks* marks, QObject* parent);
+    bool helpEvent(QHelpEvent*, QAbstractItemView*, const QStyleOptionViewItem&, const QModelIndex&) override;
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
