@@ -162,7 +162,7 @@ if(TEKIL_UI)
   tekil_tests(ui shell tekil_test_ui)
   tekil_tests(ui payments tekil_test_ui)
   tekil_tests(ui actions tekil_test_ui PAGES unknown approvals payments record)
-  tekil_tests(ui inbox tekil_test_ui PAGES inbox unknown approvals payments handover record reconciliation)
+  tekil_tests(ui inbox tekil_test_ui PAGES inbox unknown approvals payments handover record reconciliation disputes)
   tekil_tests(ui reconciliation tekil_test_ui ZLIB::ZLIB PAGES approvals reconciliation payments disputes record)
   add_dependencies(test_ui_reconciliation tekild) # column mapping is tested with the real reader
   tekil_tests(ui overview tekil_test_ui PAGES overview unknown approvals reconciliation payments reports record)

@@ -4,7 +4,6 @@
 #include "core/base/uuid.h"
 #include "sql_console.h"
 #include "ui/actions/request_export.h"
-#include "ui/actions/request_list.h"
 #include "ui/db/short_list_source.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/request_store.h"
@@ -64,27 +63,30 @@ QString slotOf(ApprovalsPage::Tab tab)
 } // namespace
 
 ApprovalsPage::ApprovalsPage(Session* session)
-    : ListPage(session, {.id = u"approvals"_s,
-                         .columns = requestColumns,
-                         .source = new ShortListSource(
-                             session, [this] { return listQueries(slotOf(tab()), m_newsSinceUs); },
-                             [session](const Row& row) { return requestRow(headOf(row), session->serverNowUs()); }),
-                         .detail = new RequestDetail(session),
-                         .listWidth = 340,
-                         .reading = ListSpec::Reading::OnWorkChanges,
-                         .adjustExport = [this](TableExport& list) { adjustRequestExport(list, slotOf(tab())); }}),
-      m_tabs(new CountTabs), m_footnote(new Label({}, Face::Second, QFont::Normal, Ink::Second))
+    : WorkPage(
+          session, u"request/"_s,
+          {.id = u"approvals"_s,
+           .columns = requestColumns,
+           .source = new ShortListSource(
+               session,
+               [this, session] { return listQueries(slotOf(tab()), filter(), session->serverNowUs(), m_newsSinceUs); },
+               [session](const Row& row) { return requestRow(headOf(row), row.text(25), session->serverNowUs()); }),
+           .detail = new RequestDetail(session),
+           .syntax = payments::paymentSyntax<recovery::workTerms>(recovery::workPresets),
+           .actions = {u"take"_s, u"note"_s, u"handOver"_s},
+           .listWidth = 340,
+           .reading = ListSpec::Reading::OnWorkChanges,
+           .adjustExport = [this](TableExport& list) { adjustRequestExport(list, slotOf(tab())); }}),
+      m_tabs(new CountTabs)
 {
     showAsRequestCards(*table());
     for (int i = 0; i < 4; ++i)
         m_tabs->add({});
     column()->insertWidget(1, m_tabs);
-    m_footnote->setWordWrap(true);
-    m_footnote->setContentsMargins(px(16), px(12), px(16), px(16));
-    column()->addWidget(m_footnote);
+    header().row->addWidget(views());
     connect(m_tabs, &QTabBar::currentChanged, this, [this] {
         m_loaded = false;
-        model()->startOver({});
+        model()->startOver({filter(), {}});
         table()->setEmptyText(emptyText());
     });
     connect(spec().source, &ListSource::received, this, &ApprovalsPage::takeCounts);
@@ -169,7 +171,6 @@ void ApprovalsPage::tellNews(const QVector<RequestNews>& news)
 // A newly shown tab opens its first request.
 void ApprovalsPage::followRows()
 {
-    m_footnote->setText(footnote());
     if (model()->status().kind != RecordStatus::Kind::Ready)
         return;
     const QString opened = detail()->recordId();
@@ -190,6 +191,8 @@ bool ApprovalsPage::decides() const
 EmptyText ApprovalsPage::emptyText() const
 {
     using enum EmptyText::Kind;
+    if (!filter().isEmpty())
+        return {NothingMatches, tr("No items match."), {}, tr("Clear filter")};
     switch (tab()) {
     case Tab::ForMe:
         if (decides())
@@ -203,21 +206,6 @@ EmptyText ApprovalsPage::emptyText() const
     return {};
 }
 
-QString ApprovalsPage::footnote() const
-{
-    if (model()->rowCount() == 0)
-        return {};
-    switch (tab()) {
-    case Tab::ForMe:
-        return decides() ? tr("No other requests need your approval.")
-                         : tr("No other pending requests.") + u' ' + tr("Finance approves requests.");
-    case Tab::Mine: return tr("Another operator must approve your requests.");
-    case Tab::Decided: return tr("Latest %n, newest first.", nullptr, model()->rowCount());
-    case Tab::Expired: return tr("These requests moved no money.");
-    }
-    return {};
-}
-
 QString ApprovalsPage::countText(std::int64_t /*count*/, bool /*isExact*/) const
 {
     return decides() ? tr("%n to approve", nullptr, m_waiting) : tr("%n pending", nullptr, m_waiting);
@@ -226,6 +214,8 @@ QString ApprovalsPage::countText(std::int64_t /*count*/, bool /*isExact*/) const
 QStringList ApprovalsPage::statusParts() const
 {
     QStringList parts = ListPage::statusParts();
+    if (tab() == Tab::Decided)
+        parts << tr("Latest %n, newest first.", nullptr, model()->rowCount());
     if (m_mine > 0)
         parts << tr("%n of yours open", nullptr, m_mine);
     return parts;
@@ -238,7 +228,7 @@ void ApprovalsPage::retranslate()
     m_tabs->setTabText(static_cast<int>(Tab::Decided), tr("Decided"));
     m_tabs->setTabText(static_cast<int>(Tab::Expired), tr("Expired"));
     m_tabs->setAccessibleName(tr("Request filter"));
-    m_footnote->setText(footnote());
+    filterField()->setPlaceholderText(tr("Invoice or requester"));
 }
 
 } // namespace tekil::ui::actions

@@ -2,14 +2,15 @@
 #pragma once
 
 #include "ui/actions/request_detail.h"
-#include "ui/lists/list_page.h"
+#include "ui/actions/request_list.h"
+#include "ui/records/recovery/work_page.h"
 #include "ui/widgets/inputs/count_tabs.h"
 
 namespace tekil::ui::actions {
 
 struct RequestNews;
 
-class ApprovalsPage : public ListPage {
+class ApprovalsPage : public recovery::WorkPage {
     Q_OBJECT
 public:
     enum class Tab : std::uint8_t { ForMe, Mine, Decided, Expired };
@@ -32,16 +33,15 @@ private:
     EmptyText emptyText() const override;
     QString countText(std::int64_t count, bool isExact) const override;
     void retranslate() override;
+    int assigneeCell() const override { return kAssigneeCell; }
 
     Tab tab() const { return static_cast<Tab>(m_tabs->currentIndex()); }
     bool decides() const;
-    QString footnote() const;
     void takeCounts(const Answer& answer);
     void tellNews(const QVector<RequestNews>& news);
     void followRows();
 
     CountTabs* m_tabs;
-    Label* m_footnote;
     quint64 m_find = 0;
     bool m_loaded = false;
     int m_waiting = 0, m_mine = 0, m_returned = 0;

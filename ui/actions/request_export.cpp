@@ -19,7 +19,7 @@ struct Text {
 // The numbers are fields of sql/console/actions/list.sql.
 void adjustRequestExport(TableExport& table, const QString& tab)
 {
-    table.filter = tab;
+    table.filter = (tab + u' ' + table.filter).trimmed();
     table.columns.clear();
     table.cells = {};
     table.useField(u"id"_s, ColumnKind::Id, 0, Text::tr("ID"));

@@ -18,7 +18,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 constexpr int kEntry = 74, kLine = 22;
-constexpr int kHeadCell = 1; // after the only column, which holds the text for screen readers
 
 QString pendingText(const RequestHead& head, std::int64_t nowUs)
 {
@@ -52,7 +51,7 @@ public:
         QRect line(inner.left(), inner.top(), inner.width(), px(kLine));
         paintFirst(*painter, line, head, t);
         line.translate(0, px(kLine));
-        paintSecond(*painter, line, head, t);
+        paintSecond(*painter, line, head, model->raw(index.row(), kAssigneeCell).toString(), t);
         line.translate(0, px(kLine));
         paintThird(*painter, line, head, model->now(), t);
         painter->restore();
@@ -86,7 +85,8 @@ private:
         }
         left(painter, faceFont(Face::Body, QFont::DemiBold), t.ink, line, edge, kindWord(head));
     }
-    static void paintSecond(QPainter& painter, const QRect& line, const RequestHead& head, const Tokens& t)
+    static void paintSecond(QPainter& painter, const QRect& line, const RequestHead& head, const QString& assignee,
+                            const Tokens& t)
     {
         int edge = line.right() + 1;
         if (head.decidersNeeded > 1 && waitsForDecision(head.state)) {
@@ -95,6 +95,8 @@ private:
             drawShape(painter, QRect(edge, line.center().y() - size / 2, size, size), Shape::Warning, Strength::Subject,
                       t);
         }
+        if (!assignee.isEmpty())
+            edge = right(painter, faceFont(Face::Second), t.ink, edge - px(4), line, u"→ "_s + assignee);
         left(painter, faceFont(Face::Second), t.ink2, line, edge, objectLine(head));
     }
     static void paintThird(QPainter& painter, const QRect& line, const RequestHead& head, std::int64_t nowUs,
@@ -123,14 +125,14 @@ QVector<Column> requestColumns()
     return {{.id = u"request"_s, .title = QCoreApplication::translate("RequestColumns", "Request"), .hideable = false}};
 }
 
-RecordRow requestRow(const RequestHead& head, std::int64_t nowUs)
+RecordRow requestRow(const RequestHead& head, const QString& assignee, std::int64_t nowUs)
 {
     QStringList words{kindWord(head)};
     if (head.amount)
         words << formatter().money(head.amount->minor, head.amount->exponent, head.amount->currency);
     words << objectLine(head) << makerLine(head, nowUs)
           << (head.state == RequestState::Pending ? pendingText(head, nowUs) : stateWord(head.state));
-    return {head.id, {}, {words.join(u", "_s), QVariant::fromValue(head)}};
+    return {head.id, {}, {words.join(u", "_s), QVariant::fromValue(head), assignee}};
 }
 
 void showAsRequestCards(RecordTable& table)

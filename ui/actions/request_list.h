@@ -7,8 +7,9 @@
 
 namespace tekil::ui::actions {
 
+inline constexpr int kHeadCell = 1, kAssigneeCell = 2; // after the only column, which is for screen readers
 QVector<Column> requestColumns();
-RecordRow requestRow(const RequestHead& head, std::int64_t nowUs);
+RecordRow requestRow(const RequestHead& head, const QString& assignee, std::int64_t nowUs);
 void showAsRequestCards(RecordTable& table);
 
 } // namespace tekil::ui::actions

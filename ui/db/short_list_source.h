@@ -7,7 +7,7 @@ namespace tekil::ui {
 
 class ShortListSource : public ListSource {
 public:
-    using Queries = std::function<QVector<Query>()>; // the list's own first
+    using Queries = std::function<std::optional<QVector<Query>>()>; // the list's own first; none for a bad filter
     using MakeRow = std::function<RecordRow(const Row&)>;
 
     ShortListSource(Session* session, Queries queries, MakeRow makeRow)

@@ -6,10 +6,8 @@
 #include "ui/db/problem.h"
 #include "ui/inbox/cause_list.h"
 #include "ui/inbox/inbox_detail.h"
-#include "ui/inbox/inbox_filter.h"
 #include "ui/records/actions/bulk_subject.h"
 #include "ui/records/operation/link_list.h"
-#include "ui/records/recovery/work_dialogs.h"
 #include "ui/shell/act_words.h"
 #include "ui/shell/pulse.h"
 #include "ui/widgets/tables/record_view.h"
@@ -47,19 +45,20 @@ MakePage inboxMaker(bool onlyUnknown)
 }
 
 InboxPage::InboxPage(Session* session, bool onlyUnknown)
-    : ListPage(session, {.id = onlyUnknown ? u"unknown"_s : u"inbox"_s,
-                         .columns = inboxColumns,
-                         .source = new InboxSource(session, onlyUnknown),
-                         .detail = onlyUnknown ? static_cast<DetailView*>(new payments::PaymentInspector(session))
-                                               : new InboxDetail(session),
-                         .sortColumn = kByTime,
-                         .order = Qt::AscendingOrder,
-                         .syntax = inboxSyntax(),
-                         .actions = {u"resolve"_s, u"ask"_s, u"take"_s, u"note"_s, u"more"_s},
-                         .hiddenColumns = onlyUnknown ? QStringList{kByDeadline, u"role"_s} : QStringList(),
-                         .selectsMany = true,
-                         .followsPayments = onlyUnknown,
-                         .adjustExport = adjustInboxExport}),
+    : WorkPage(session, {},
+               {.id = onlyUnknown ? u"unknown"_s : u"inbox"_s,
+                .columns = inboxColumns,
+                .source = new InboxSource(session, onlyUnknown),
+                .detail = onlyUnknown ? static_cast<DetailView*>(new payments::PaymentInspector(session))
+                                      : new InboxDetail(session),
+                .sortColumn = kByTime,
+                .order = Qt::AscendingOrder,
+                .syntax = payments::paymentSyntax<inboxTerms>(workPresets),
+                .actions = {u"resolve"_s, u"ask"_s, u"take"_s, u"note"_s, u"more"_s},
+                .hiddenColumns = onlyUnknown ? QStringList{kByDeadline, u"role"_s} : QStringList(),
+                .selectsMany = true,
+                .followsPayments = onlyUnknown,
+                .adjustExport = adjustInboxExport}),
       m_onlyUnknown(onlyUnknown), m_ages(new ScopeChips(u"all 0 1 2 3 4"_s.split(u' '))), m_causes(new CauseList),
       m_order(new Button({}))
 {
@@ -67,8 +66,6 @@ InboxPage::InboxPage(Session* session, bool onlyUnknown)
     column()->insertWidget(2, m_ages);
     addMenus();
     addKey(u"P"_s, u"ask"_s);
-    addKey(u"O"_s, u"note"_s);
-    addKey(u"T"_s, u"take"_s);
     connect(m_ages, &ScopeChips::scopeChosen, this, &InboxPage::requery);
     connect(m_causes, &CauseList::causeChosen, this, [this] {
         if (m_causes->chosen()) { // all of it is meant, so no single record stays open
@@ -111,7 +108,7 @@ void InboxPage::addMenus()
         entries->addAction(tr("The provider did not execute them…"), this, [this] { trigger(u"notExecuted"_s); });
     });
     fill(u"more"_s, [this](QMenu* entries) {
-        entries->addAction(tr("Reassign…"), this, &InboxPage::handOver)
+        entries->addAction(tr("Reassign…"), this, [this] { trigger(u"handOver"_s); })
             ->setEnabled(acts()->button(u"take"_s)->isEnabled());
         entries->addAction(tr("Paste a list of executed operations…"), this, [this] { resolveMany(true, {}); });
         entries->addAction(tr("Paste a list of operations that were not executed…"), this,
@@ -200,7 +197,7 @@ void InboxPage::readSummary()
     });
 }
 
-// The window counts Unknown operations itself, from the engines' counters.
+// The window counts Unknown operations itself, in Pulse.
 void InboxPage::readCount()
 {
     if (m_onlyUnknown || isVisible() || !session()->state().reads()
@@ -262,64 +259,39 @@ void InboxPage::onEmptyAction()
     requery();
 }
 
-// The selection, or all that is listed of a chosen cause; never that in place of a selected item which has ended.
-// Of very many a part is worked on, the oldest first.
-InboxPage::Subjects InboxPage::subjects() const
+// Without a selection, actions apply to the chosen cause; but never in place of a selected item that has ended.
+bool InboxPage::meansCause() const
 {
-    Subjects subjects{table()->selectedRows(), false, 0};
-    subjects.isCause = subjects.rows.isEmpty() && !table()->isSelectionAway() && m_causes->chosen();
-    const auto total = model()->total();
-    subjects.count = subjects.isCause ? total ? total->count : 0 : subjects.rows.size();
-    return subjects;
+    return table()->selectedRows().isEmpty() && !table()->isSelectionAway() && m_causes->chosen();
 }
 
-// Only Unknown operations have a count of inquiries.
-bool InboxPage::hasUnknown(const Subjects& subjects) const
+int InboxPage::subjectCount() const
 {
-    const int inquiries = model()->columnOf(u"asked"_s);
-    return subjects.isCause
-           || std::ranges::any_of(subjects.rows, [&](int row) { return model()->raw(row, inquiries).isValid(); });
+    const std::int64_t listed = model()->total().value_or(RecordTotal()).count;
+    return meansCause() ? static_cast<int>(std::min<std::int64_t>(listed, kMostIds)) : WorkPage::subjectCount();
 }
 
 void InboxPage::updateActions()
 {
-    const Subjects subjects = this->subjects();
-    const bool isPart = subjects.isCause && subjects.count > kMostIds, isTooMany = !isPart && subjects.count > kMostIds;
-    const int many = static_cast<int>(isPart ? kMostIds : subjects.count);
-    acts()->setSelectionText(isPart
-                                 ? tr("Oldest %1 of %2").arg(formatter().count(many), formatter().count(subjects.count))
-                             : subjects.isCause ? tr("%n with the same cause", nullptr, many)
-                             : many > 1         ? tr("%n selected", nullptr, many)
-                                                : QString());
-    acts()->button(u"take"_s)->setText(
-        isAllMine(*model(), subjects.rows, session()->facts().login) ? tr("Unassign") : tr("Assign to me"));
-    const QString blocked = obstacle();
-    const bool isAllowed = many > 0 && !isTooMany && blocked.isEmpty();
-    for (const QString& action : {u"take"_s, u"note"_s})
-        acts()->setAllowed(action, isAllowed);
+    const int count = subjectCount(), inquiries = model()->columnOf(u"asked"_s);
+    const auto isUnknown = [&](int row) { return model()->raw(row, inquiries).isValid(); };
+    const bool hasUnknown = meansCause() ? count > 0 : std::ranges::any_of(table()->selectedRows(), isUnknown);
     for (const QString& action : {u"resolve"_s, u"ask"_s})
-        acts()->setAllowed(action, isAllowed && hasUnknown(subjects));
-    acts()->setAllowed(u"more"_s, blocked.isEmpty());
-    acts()->setReason(!blocked.isEmpty()           ? blocked
-                      : isTooMany                  ? tr("Select at most %1 items.").arg(formatter().count(kMostIds))
-                      : many > 0                   ? QString()
-                      : subjects.isCause           ? tr("The list is loading.")
-                      : table()->isSelectionAway() ? tr("The selected items are no longer listed.")
-                                                   : tr("Select items or a cause."));
+        acts()->setAllowed(action, hasUnknown && count <= kMostIds && obstacle().isEmpty());
+    acts()->setAllowed(u"more"_s, obstacle().isEmpty());
+    WorkPage::updateActions();
+    if (const std::int64_t listed = model()->total().value_or(RecordTotal()).count; meansCause())
+        acts()->setSelectionText(listed > count
+                                     ? tr("Oldest %1 of %2").arg(formatter().count(count), formatter().count(listed))
+                                     : tr("%n with the same cause", nullptr, count));
+    if (count == 0 && obstacle().isEmpty() && !table()->isSelectionAway())
+        acts()->setReason(meansCause() ? tr("The list is loading.") : tr("Select items or a cause."));
 }
 
 void InboxPage::trigger(const QString& id)
 {
-    if (id == u"ask"_s)
-        return forSubjects([this](const QStringList& ids) { send(Work::AskNow, ids); });
-    if (id == u"note"_s)
-        return addNote();
-    if (id == u"take"_s) {
-        const bool back = isAllMine(*model(), table()->selectedRows(), session()->facts().login);
-        return forSubjects([this, back](const QStringList& ids) { send(back ? Work::GiveBack : Work::Take, ids); });
-    }
     if (id != u"executed"_s && id != u"notExecuted"_s)
-        return; // a button with a menu
+        return WorkPage::trigger(id);
     forSubjects([this, id](QStringList ids) {
         ids.removeIf([](const QString& one) { return !isRecordId(one); });
         if (!ids.isEmpty())
@@ -342,11 +314,9 @@ void InboxPage::resolveMany(bool isExecuted, const QStringList& ids)
 // All of a cause are read anew, also what the list has not read yet, and no more than were counted.
 void InboxPage::forSubjects(std::function<void(const QStringList&)> then)
 {
-    const Subjects subjects = this->subjects();
-    if (!subjects.isCause)
+    if (!meansCause())
         return then(table()->selectedIds());
-    const int most = static_cast<int>(std::min<std::int64_t>(subjects.count, kMostIds));
-    const std::optional<Query> query = source()->idsQuery(most);
+    const std::optional<Query> query = source()->idsQuery(subjectCount());
     if (!query)
         return; // the list says so
     session()->ask(Lane::Inspector, {*query}, this, [this, then](const Answer& got) {
@@ -364,77 +334,16 @@ void InboxPage::forSubjects(std::function<void(const QStringList&)> then)
 
 QString InboxPage::subjectLine() const
 {
-    const QStringList ids = table()->selectedIds();
-    if (const int row = model()->rowOf(ids.value(0)); ids.size() == 1)
-        return (model()->raw(row, model()->columnOf(u"kind"_s)).toString() + u' '
-                + model()->raw(row, model()->columnOf(u"invoice"_s)).toString())
-            .trimmed();
-    const Cause* cause = m_causes->chosen();
-    return ids.isEmpty() && cause ? causeSentence(*cause, session()->serverNowUs())
-                                  : tr("%n items", nullptr, static_cast<int>(ids.size()));
-}
-
-void InboxPage::addNote()
-{
-    // What it is about is fixed before anything is written: the list goes on meanwhile.
-    forSubjects([this, subject = subjectLine()](const QStringList& ids) {
-        if (ids.isEmpty())
-            return;
-        auto* dialog = new NoteDialog(this, subject);
-        connect(dialog, &NoteDialog::noteGiven, this,
-                [this, ids](const QString& note) { send(Work::Note, ids, note); });
-        dialog->open();
-    });
-}
-
-void InboxPage::handOver()
-{
-    forSubjects([this, subject = subjectLine()](const QStringList& ids) {
-        if (ids.isEmpty())
-            return;
-        auto* dialog = new HandOverDialog(session(), this, subject);
-        connect(dialog, &HandOverDialog::personChosen, this,
-                [this, ids](const QString& login) { send(Work::HandOver, ids, login); });
-        dialog->open();
-    });
-}
-
-void InboxPage::send(Work work, const QStringList& ids, const QString& text)
-{
-    if (ids.isEmpty())
-        return;
-    const QString subject = ids.size() == 1 && ids == table()->selectedIds()
-                                ? subjectLine()
-                                : tr("%n items", nullptr, static_cast<int>(ids.size()));
-    submit(workAct(work, ids, subject, text), [this, work](const ActState& state) {
-        if (state.kind != ActState::Kind::Answered)
-            return;
-        const Tally tally = tallyOf(state.answer);
-        if (work != Work::AskNow)
-            return showTally(work, tally, false);
-        // The page's summary may be old or not loaded yet, so check now that an engine will run the inquiries.
-        resultBand()->hide();
-        session()->ask(Lane::Inspector, {engineAsksQuery()}, this, [this, tally](const Answer& got) {
-            showTally(Work::AskNow, tally, !got.failed() && !got.rows.front().front().boolean(0));
-        });
-    });
-}
-
-void InboxPage::showTally(Work work, const Tally& tally, bool isQueued)
-{
-    showResult(tally.refused.isEmpty() && !isQueued ? MessageBand::Kind::Quiet : MessageBand::Kind::Warning,
-               tallySentence(work, tally, isQueued ? session()->serverNowUs() : 0), tallyRefusals(tally));
+    return meansCause() ? causeSentence(*m_causes->chosen(), session()->serverNowUs()) : WorkPage::subjectLine();
 }
 
 void InboxPage::retranslate()
 {
     filterField()->setPlaceholderText(
         tr("field:value, for example kind:refund or amount>%1").arg(formatter().amount(100'000, 2)));
-    filterField()->setToolTip(
-        u"kind: assignee: role: invoice: key: merchant: provider: currency: amount> created: id:"_s);
+    filterField()->setToolTip(inboxTerms().fields.join(u": "_s) + u':');
     acts()->button(u"resolve"_s)->setText(tr("Resolve"));
     acts()->button(u"ask"_s)->setText(tr("Inquire now"));
-    acts()->button(u"note"_s)->setText(tr("Add note…"));
     acts()->button(u"more"_s)->setText(tr("More"));
     showAges();
     showOrder();

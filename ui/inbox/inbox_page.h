@@ -3,14 +3,13 @@
 #pragma once
 
 #include "ui/inbox/inbox_source.h"
-#include "ui/lists/list_page.h"
-#include "ui/records/recovery/work_store.h"
+#include "ui/records/recovery/work_page.h"
 
 namespace tekil::ui::inbox {
 
 class CauseList;
 
-class InboxPage : public ListPage {
+class InboxPage : public recovery::WorkPage {
     Q_OBJECT
 public:
     InboxPage(Session* session, bool onlyUnknown);
@@ -26,13 +25,6 @@ public:
     Button* orderButton() const { return m_order; }
 
 private:
-    // What the actions are about.
-    struct Subjects {
-        QVector<int> rows; // selected
-        bool isCause; // nothing is, and all that is listed of the chosen cause is meant
-        std::int64_t count;
-    };
-
     EmptyText emptyText() const override;
     QString subtitle() const override;
     void retranslate() override;
@@ -50,15 +42,11 @@ private:
     void readCount();
     void setCount(std::int64_t count);
     Narrowed chosen() const;
-    Subjects subjects() const;
-    bool hasUnknown(const Subjects& subjects) const;
-    QString subjectLine() const;
-    void forSubjects(std::function<void(const QStringList&)> then);
+    bool meansCause() const;
+    int subjectCount() const override;
+    QString subjectLine() const override;
+    void forSubjects(std::function<void(const QStringList&)> then) override;
     void resolveMany(bool isExecuted, const QStringList& ids); // without ids, from a pasted list
-    void addNote();
-    void handOver();
-    void send(recovery::Work work, const QStringList& ids, const QString& text = {});
-    void showTally(recovery::Work work, const recovery::Tally& tally, bool isQueued);
 
     const bool m_onlyUnknown;
     InboxSummary m_summary;

@@ -1,8 +1,8 @@
 #include "ui/inbox/inbox_source.h"
 
 #include "sql_console.h"
-#include "ui/inbox/inbox_filter.h"
 #include "ui/records/payments/desk_standing.h"
+#include "ui/records/recovery/work_page.h"
 #include "ui/records/recovery/work_text.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/text/format.h"
@@ -11,6 +11,7 @@
 namespace tekil::ui::inbox {
 
 using namespace Qt::Literals::StringLiterals;
+using payments::FilterTerms; // lupdate takes a qualified return type for the function's class
 
 namespace {
 
@@ -33,6 +34,18 @@ QVariant timeOrNothing(std::int64_t us)
 }
 
 } // namespace
+
+FilterTerms inboxTerms()
+{
+    FilterControl kinds{FilterControl::Kind::Choice, u"kind"_s, InboxSource::tr("Kind")};
+    for (const QString& kind : recovery::itemKinds())
+        kinds.choices.append({kind, recovery::itemKindText(kind)});
+    FilterControl roles{FilterControl::Kind::Choice, u"role"_s, InboxSource::tr("Role")};
+    for (const QString& role : {u"operations"_s, u"finance"_s, u"admin"_s})
+        roles.choices.append({role, roleName(role)});
+    return {.fields = QStringList{u"kind"_s, u"role"_s, u"key"_s} + recovery::workTerms().fields,
+            .choices = {kinds, roles}};
+}
 
 QVector<Column> inboxColumns()
 {
@@ -84,11 +97,7 @@ std::optional<ListQuery> InboxSource::narrowedList() const
         const std::int64_t from = age + 1 == kAges ? 0 : now - kAgeUs.at(age + 1);
         list.where(u"age"_s, {{u":age_from"_s, qlonglong(from)}, {u":age_to"_s, qlonglong(now - kAgeUs.at(age))}});
     }
-    const auto filter = inboxFilter(m_narrowed.words, {now, formatter().zone()});
-    if (!std::holds_alternative<payments::PaymentFilter>(filter))
-        return std::nullopt;
-    std::get<payments::PaymentFilter>(filter).applyTo(list);
-    return list;
+    return applyFilter(list, inboxTerms(), m_narrowed.words, now) ? std::optional(list) : std::nullopt;
 }
 
 std::optional<Query> InboxSource::idsQuery(int most) const

@@ -5,17 +5,17 @@
 #include "ui/db/list_source.h"
 #include "ui/exports/table_export.h"
 #include "ui/inbox/inbox_summary.h"
+#include "ui/records/payments/payment_filter.h"
 
 #include <optional>
 
 namespace tekil::ui::inbox {
 
-inline constexpr int kMostIds = 1'000; // that one act takes
-
 // What the list can be sorted by: columns, and the money times its age, which is none.
 inline const QString kByTime = QStringLiteral("created"), kByAmount = QStringLiteral("amount"),
                      kByRisk = QStringLiteral("risk"), kByDeadline = QStringLiteral("deadline");
 
+payments::FilterTerms inboxTerms(); // each has its fragments in sql/console/inbox/list.sql
 QVector<Column> inboxColumns();
 void adjustInboxExport(TableExport& table);
 
@@ -30,7 +30,7 @@ struct Narrowed {
     std::optional<Cause> cause; // as it stands now: it grows while the outage lasts
     std::optional<QStringList> ids;
     std::optional<int> age;
-    QString words; // as inboxFilter() reads them
+    QString words; // the typed filter
     friend bool operator==(const Narrowed&, const Narrowed&) = default;
 };
 

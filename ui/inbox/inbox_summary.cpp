@@ -48,11 +48,6 @@ Query summaryQuery(bool onlyUnknown)
         .front();
 }
 
-Query engineAsksQuery()
-{
-    return statement(sql::console::inbox::asking);
-}
-
 InboxSummary summaryOf(const Answer& answer)
 {
     InboxSummary summary;

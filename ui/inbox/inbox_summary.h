@@ -35,7 +35,6 @@ struct InboxSummary {
 };
 
 Query summaryQuery(bool onlyUnknown);
-Query engineAsksQuery(); // one boolean: an engine with the recovery role is running
 InboxSummary summaryOf(const Answer& answer);
 
 } // namespace tekil::ui::inbox

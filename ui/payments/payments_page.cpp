@@ -42,7 +42,7 @@ PaymentsPage::PaymentsPage(Session* session)
                          .source = new PaymentSource(session),
                          .detail = new PaymentInspector(session),
                          .sortColumn = u"created"_s,
-                         .syntax = paymentSyntax<PaymentFilter::parse, paymentTerms>(filterOffers, paymentPresets),
+                         .syntax = paymentSyntax<paymentTerms>(paymentPresets, filterOffers),
                          .hiddenColumns = {u"customer"_s, u"provider"_s, u"account"_s, u"type"_s, u"expires"_s},
                          .selectsMany = true,
                          .reading = ListSpec::Reading::FromSignIn,

@@ -19,6 +19,7 @@ QVector<Column> disputeColumns()
                             {u"currency"_s, {}, ColumnKind::Currency, 44},
                             {u"invoice"_s, DisputesPage::tr("Invoice"), ColumnKind::Text, 110},
                             {u"reason"_s, DisputesPage::tr("Reason"), ColumnKind::Text, 170},
+                            {u"with"_s, DisputesPage::tr("Assignee"), ColumnKind::Person, 100},
                             {u"merchant"_s, DisputesPage::tr("Merchant"), ColumnKind::Text, 110},
                             {u"provider"_s, DisputesPage::tr("Provider"), ColumnKind::Text, 90},
                             {u"reference"_s, DisputesPage::tr("Reference"), ColumnKind::Text, 150}};
@@ -42,6 +43,7 @@ RecordRow disputeRow(const Row& row)
                     dispute.currency,
                     dispute.invoice,
                     text(disputes::disputeReason(dispute.reason)),
+                    text(row.text(4)),
                     dispute.merchant,
                     dispute.provider,
                     text(dispute.providerReference)};
@@ -49,23 +51,34 @@ RecordRow disputeRow(const Row& row)
     return record;
 }
 
+bool applyDisputeTerms(ListQuery& list, const QString& terms, std::int64_t nowUs)
+{
+    return applyFilter(list, recovery::workTerms(), terms, nowUs);
+}
+
 } // namespace
 
 DisputesPage::DisputesPage(Session* session)
-    : ListPage(session,
+    : WorkPage(session, u"dispute/"_s,
                {.id = u"disputes"_s,
                 .columns = disputeColumns,
-                .source = new ScopedListSource(session, sql::console::records::disputes, u":cursor_us"_s, disputeRow),
+                .source = new ScopedListSource(session, sql::console::records::disputes, u":cursor_us"_s, disputeRow,
+                                               applyDisputeTerms),
                 .detail = new payments::PaymentInspector(session),
                 .sortColumn = u"due"_s,
                 .order = Qt::AscendingOrder,
-                .scopes = {u"open"_s, u"closed"_s, u"all"_s}})
+                .syntax = payments::paymentSyntax<recovery::workTerms>(recovery::workPresets),
+                .scopes = {u"open"_s, u"closed"_s, u"all"_s},
+                .actions = {u"take"_s, u"note"_s, u"handOver"_s},
+                .selectsMany = true})
 {
     start();
 }
 
 EmptyText DisputesPage::emptyText() const
 {
+    if (!filterBar()->filter().isEmpty())
+        return {EmptyText::Kind::NothingMatches, tr("No items match."), {}, tr("Clear filter")};
     const QString sources = tr("Disputes come from provider events and settlement files. To enter one from an e-mail, "
                                "open its payment and choose Record dispute.");
     if (filter() == u"open"_s)
@@ -81,6 +94,7 @@ void DisputesPage::retranslate()
     scopes()->setWord(u"open"_s, tr("Open"));
     scopes()->setWord(u"closed"_s, tr("Closed"));
     scopes()->setWord(u"all"_s, tr("All"));
+    filterField()->setPlaceholderText(tr("field:value, for example merchant:shop or assignee:me"));
     scopes()->setAccessibleName(tr("Dispute filter"));
 }
 

@@ -1,11 +1,11 @@
 // The Disputes page: the nearest evidence deadline comes first.
 #pragma once
 
-#include "ui/lists/list_page.h"
+#include "ui/records/recovery/work_page.h"
 
 namespace tekil::ui::transactions {
 
-class DisputesPage : public ListPage {
+class DisputesPage : public recovery::WorkPage {
     Q_OBJECT
 public:
     explicit DisputesPage(Session* session);

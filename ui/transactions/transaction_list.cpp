@@ -6,7 +6,6 @@
 namespace tekil::ui::transactions {
 
 using namespace Qt::Literals::StringLiterals;
-using payments::PaymentFilter;
 
 namespace {
 
@@ -19,17 +18,6 @@ payments::FilterTerms transactionTerms()
          {u"AwaitingApproval"_s, u"Processing"_s, u"Unknown"_s, u"Completed"_s, u"Failed"_s, u"Returned"_s})
         terms.statuses.append({status, statusWord(status).word});
     return terms;
-}
-
-std::variant<PaymentFilter, payments::FilterProblem> parseTransactionFilter(const QString& text,
-                                                                            const payments::FilterClock& clock)
-{
-    return PaymentFilter::parseWith(transactionTerms(), text, clock);
-}
-
-QStringList transactionOffers()
-{
-    return payments::offersOf(transactionTerms());
 }
 
 QVector<PresetView> transferPresets()
@@ -102,13 +90,9 @@ public:
 private:
     std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override
     {
-        const auto parsed = parseTransactionFilter(request.query.filter,
-                                                   {session()->serverNowUs(), formatter().zone()});
-        const auto* filter = std::get_if<PaymentFilter>(&parsed);
-        if (!filter)
+        ListQuery list = operationList().where(byKind(m_kind, u"refund"_s, u"transfer"_s, u"withdrawal"_s), {});
+        if (!applyFilter(list, transactionTerms(), request.query.filter, session()->serverNowUs()))
             return std::nullopt;
-        ListQuery list = operationList();
-        filter->applyTo(list.where(byKind(m_kind, u"refund"_s, u"transfer"_s, u"withdrawal"_s), {}));
         return QVector<Query>{paged(list, request, {u":cursor_us"_s, u":cursor_id"_s})};
     }
 
@@ -148,8 +132,8 @@ TransactionList::TransactionList(Session* session, ListKind kind)
                          .source = new TransactionSource(session, kind),
                          .detail = new payments::PaymentInspector(session),
                          .sortColumn = u"created"_s,
-                         .syntax = payments::paymentSyntax<parseTransactionFilter, transactionTerms>(
-                             transactionOffers, kind == ListKind::Withdrawal ? withdrawalPresets : transferPresets),
+                         .syntax = payments::paymentSyntax<transactionTerms>(
+                             kind == ListKind::Withdrawal ? withdrawalPresets : transferPresets),
                          .selectsMany = true}),
       m_kind(kind)
 {

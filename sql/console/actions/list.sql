@@ -2,14 +2,14 @@
 -- with what awaits a second approval after theirs; their own, what was decided, and what nobody decided in time.
 select r.request_id::text, r.kind, r.object_id, r.state, r.version, r.effect_hash, r.object_version, r.amount_minor, r.currency,
        r.exponent, r.requested_by, r.is_mine, r.may_decide, r.created_us, r.expires_us, r.ended_us, r.deciders_needed, r.approvals,
-       r.invoice_id, r.merchant, r.provider, r.account_id, r.collection_account_id, r.payment_minor, r.about::text
-  from console.action_request r
+       r.invoice_id, r.merchant, r.provider, r.account_id, r.collection_account_id, r.payment_minor, r.about::text, t.taken_by
+  from console.action_request r left join console.desk_item t on t.kind = 'request' and t.object_id = r.request_id::text
  where true
 {{where}}
 {{order}}
  limit :limit
 --@ where for_me
-   and r.state = 'pending' and not r.is_mine
+   and not r.is_mine and r.request_id = any (array(select i.object_id::uuid from console.inbox i where i.kind = 'request' and i.status = 'pending'))
    and (r.may_decide or not exists (select from console.action_kind k where k.may_decide)
         or exists (select from console.action_decision d where d.request_id = r.request_id and d.decided_by = session_user))
 --@ where mine
@@ -20,6 +20,36 @@ select r.request_id::text, r.kind, r.object_id, r.state, r.version, r.effect_has
 --@ where expired
    and (r.state in ('expired', 'stale')
         or r.state = 'pending' and r.expires_us <= (extract(epoch from clock_timestamp()) * 1000000)::bigint)
+--@ where assignee
+   and case :assignee::text when 'me' then t.is_mine when 'nobody' then t.taken_by is null else t.taken_by = :assignee end
+--@ where operation
+   and :operation_id::uuid in (r.request_id, r.operation_id)
+--@ where word
+   and (r.invoice_id like :word_prefix or :word in (r.requested_by, r.object_id))
+--@ where invoice
+   and r.invoice_id = :invoice
+--@ where invoice_prefix
+   and r.invoice_id like :invoice_prefix
+--@ where merchant
+   and r.merchant = :merchant
+--@ where provider
+   and r.provider = :provider
+--@ where currency
+   and r.currency = :currency
+--@ where amount_over
+   and r.amount_minor > :amount_over::numeric * 10::numeric ^ r.exponent
+--@ where amount_from
+   and r.amount_minor >= :amount_from::numeric * 10::numeric ^ r.exponent
+--@ where amount_under
+   and r.amount_minor < :amount_under::numeric * 10::numeric ^ r.exponent
+--@ where amount_to
+   and r.amount_minor <= :amount_to::numeric * 10::numeric ^ r.exponent
+--@ where amount
+   and r.amount_minor = :amount::numeric * 10::numeric ^ r.exponent
+--@ where created_from
+   and r.created_us >= :created_from::bigint
+--@ where created_before
+   and r.created_us < :created_before::bigint
 --@ order oldest
  order by r.created_at, r.request_id
 --@ order newest

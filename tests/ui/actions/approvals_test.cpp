@@ -150,7 +150,7 @@ private Q_SLOTS:
                 head.kind = u"reverse_payment"_s;
                 head.version = ++version;
                 heads << head;
-                source.rows << requestRow(head, version);
+                source.rows << requestRow(head, {}, version);
             }
             model.refresh();
             model.setNow(version);

@@ -63,6 +63,39 @@ class InboxTest : public ConsoleTest {
     }
 
 private Q_SLOTS:
+    void approvalsAndDisputesHaveTheToolsOfTheInbox()
+    {
+        seedWork();
+        m_window = m_console->signInAt(u"inbox"_s, u"finance1"_s);
+        for (const auto& [id, invoice] : {std::pair(u"approvals"_s, u"A"_s), {u"disputes"_s, u"D"_s}}) {
+            m_window->showPage(id);
+            auto* list = static_cast<ListPage*>(m_window->page());
+            const auto matches = [list](const QString& terms) {
+                list->filterBar()->showFiltered(terms);
+                settle();
+                return list->filterField()->error().isEmpty() ? list->model()->rowCount() : -1;
+            };
+            QCOMPARE(matches(u"assignee:me"_s), 0);
+            QCOMPARE(matches(u"amount<0.5"_s), 0);
+            for (const QString& term : {invoice, invoice == u"A" ? u"merchant:market"_s : u"merchant:shop"_s,
+                                        u"provider:bank"_s, u"amount>=1"_s, u"created:-2d.."_s})
+                QVERIFY2(matches(term) == 1, qPrintable(id + u' ' + term));
+            list->table()->select(list->model()->recordId(0));
+            QTRY_VERIFY(list->acts()->button(u"take"_s)->isEnabled());
+            list->acts()->button(u"take"_s)->click();
+            QTRY_COMPARE(list->acts()->button(u"take"_s)->text(), u"Unassign"_s);
+            list->acts()->button(u"note"_s)->click();
+            auto* dialog = openDialog<recovery::NoteDialog>();
+            dialog->noteField()->setPlainText(u"Called about "_s + id);
+            dialog->actButton()->click();
+            QTRY_VERIFY(textsUnder(m_window).contains(u"Called about "_s + id));
+            QCOMPARE(matches(u"assignee:me"_s), 1);
+        }
+        m_window->showPage(u"inbox"_s);
+        page()->showFiltered(u"assignee:me"_s);
+        QCOMPARE(column(u"kind"_s), u"Approval|Dispute"_s);
+    }
+
     void theBadgeOfAHiddenInboxFollowsUnknownPayments()
     {
         m_window = m_console->signInAt(u"payments"_s, u"operations1"_s);

@@ -2,7 +2,7 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "ui/actions/request_detail.h"
-#include "ui/inbox/inbox_filter.h"
+#include "ui/inbox/inbox_source.h"
 #include "ui/ledger/account_detail.h"
 #include "ui/reconciliation/cases/case_detail.h"
 #include "ui/records/actions/reason_dialog.h"
@@ -223,7 +223,8 @@ private Q_SLOTS:
         settle();
         QVERIFY(textsUnder(page->inspector()).contains(u"order: A-7\n"_s));
         QVERIFY(textsUnder(page->inspector()).contains(u"ticket: R 9"_s));
-        QVERIFY(std::holds_alternative<payments::FilterProblem>(inbox::inboxFilter(u"metadata:A-7"_s, {})));
+        QVERIFY(std::holds_alternative<payments::FilterProblem>(
+            payments::PaymentFilter::parseWith(inbox::inboxTerms(), u"metadata:A-7"_s, {})));
     }
 
     void theApproverSeesDestinationBalanceLimitsAndRecentWithdrawals()

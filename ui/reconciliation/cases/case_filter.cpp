@@ -17,6 +17,8 @@ struct CaseFilter {
     Q_DECLARE_TR_FUNCTIONS(CaseFilter)
 };
 
+} // namespace
+
 payments::FilterTerms caseTerms()
 {
     QVector<std::pair<QString, QString>> kinds;
@@ -39,20 +41,6 @@ QVector<PresetView> casePresets()
             {CaseFilter::tr("Missing payouts"), u"type:payout_not_arrived"_s},
             {CaseFilter::tr("Created today"), u"created:today"_s},
             {CaseFilter::tr("Older than a week"), u"created:..-8d"_s}};
-}
-
-} // namespace
-
-std::variant<payments::PaymentFilter, payments::FilterProblem> parseCaseFilter(const QString& text,
-                                                                               const payments::FilterClock& clock)
-{
-    return payments::PaymentFilter::parseWith(caseTerms(), text, clock);
-}
-
-FilterSyntax caseSyntax()
-{
-    return payments::paymentSyntax<parseCaseFilter, caseTerms>([] { return payments::offersOf(caseTerms()); },
-                                                               casePresets);
 }
 
 } // namespace tekil::ui::reconciliation

@@ -5,8 +5,7 @@
 
 namespace tekil::ui::reconciliation {
 
-std::variant<payments::PaymentFilter, payments::FilterProblem> parseCaseFilter(const QString& text,
-                                                                               const payments::FilterClock& clock);
-FilterSyntax caseSyntax();
+payments::FilterTerms caseTerms();
+QVector<PresetView> casePresets();
 
 } // namespace tekil::ui::reconciliation

@@ -58,7 +58,6 @@ QVector<Column> caseColumns()
     };
     for (const int second : {6, 7})
         columns[second].secondary = true;
-    columns[4].whole = true;
     columns[6].dropOrder = 3;
     columns[7].dropOrder = 2;
     columns[5].dropOrder = 1;
@@ -80,11 +79,8 @@ std::optional<QVector<Query>> CaseSource::queriesFor(const PageRequest& request)
         list.where(u"open"_s, {}).where(u"alarm"_s, {{u":alarm"_s, filterOf(*scope)}});
     else
         list.where(filterOf(*scope), {});
-    const auto typed = parseCaseFilter(request.query.filter.section(u' ', 1),
-                                       {session()->serverNowUs(), formatter().zone()});
-    if (!std::holds_alternative<payments::PaymentFilter>(typed))
+    if (!applyFilter(list, caseTerms(), request.query.filter.section(u' ', 1), session()->serverNowUs()))
         return std::nullopt;
-    std::get<payments::PaymentFilter>(typed).applyTo(list);
     return QVector<Query>{paged(list, request, {u":cursor"_s})};
 }
 

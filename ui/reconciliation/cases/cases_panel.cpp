@@ -1,4 +1,4 @@
-// One case at a time: each has its own story, and none is ended in bulk.
+// Cases are assigned in bulk, but resolved one at a time.
 #include "ui/reconciliation/cases/cases_panel.h"
 
 #include "core/base/clock.h"
@@ -6,8 +6,6 @@
 #include "ui/reconciliation/cases/case_filter.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/reconciliation/requests.h"
-#include "ui/records/recovery/work_dialogs.h"
-#include "ui/shell/act_words.h"
 
 #include <QBoxLayout>
 
@@ -17,7 +15,6 @@
 namespace tekil::ui::reconciliation {
 
 using namespace Qt::Literals::StringLiterals;
-using recovery::Work;
 
 namespace {
 
@@ -27,21 +24,21 @@ const QString kOpened = u"opened"_s;
 } // namespace
 
 CasesPanel::CasesPanel(Session* session)
-    : ListPage(session, {.id = u"cases"_s,
-                         .columns = caseColumns,
-                         .source = new CaseSource(session),
-                         .detail = new CaseDetail(session),
-                         .sortColumn = kOpened,
-                         .order = Qt::AscendingOrder,
-                         .syntax = caseSyntax(),
-                         .scopes = {filterOf(CaseScope::Open), filterOf(CaseScope::Overdue), filterOf(CaseScope::Mine),
-                                    filterOf(CaseScope::Resolved)},
-                         .actions = {u"take"_s, u"note"_s, u"handOver"_s},
-                         .reading = ListSpec::Reading::FromSignIn,
-                         .adjustExport = adjustCaseExport})
+    : WorkPage(session, u"case/"_s,
+               {.id = u"cases"_s,
+                .columns = caseColumns,
+                .source = new CaseSource(session),
+                .detail = new CaseDetail(session),
+                .sortColumn = kOpened,
+                .order = Qt::AscendingOrder,
+                .syntax = payments::paymentSyntax<caseTerms>(casePresets),
+                .scopes = {filterOf(CaseScope::Open), filterOf(CaseScope::Overdue), filterOf(CaseScope::Mine),
+                           filterOf(CaseScope::Resolved)},
+                .actions = {u"take"_s, u"note"_s, u"handOver"_s},
+                .selectsMany = true,
+                .reading = ListSpec::Reading::FromSignIn,
+                .adjustExport = adjustCaseExport})
 {
-    addKey(u"T"_s, u"take"_s);
-    addKey(u"O"_s, u"note"_s);
     connect(detail(), &CaseDetail::endWanted, this, &CasesPanel::askForEnd);
     m_countsLater.setSingleShot(true);
     connect(&m_countsLater, &QTimer::timeout, this, &CasesPanel::readCounts);
@@ -51,8 +48,7 @@ CasesPanel::CasesPanel(Session* session)
 void CasesPanel::refreshRows()
 {
     model()->refresh();
-    if (!detail()->isVisible()) // the acts below the list are about it
-        detail()->refresh();
+    readCounts();
 }
 
 // Alarms lead to scopes that have no chip.
@@ -124,54 +120,6 @@ EmptyText CasesPanel::emptyText() const
             tr("Show open cases")};
 }
 
-void CasesPanel::updateActions()
-{
-    const std::optional<CaseRecord>& found = detail()->record();
-    const bool chosen = found && !table()->currentId().isEmpty() && table()->currentId().toLongLong() == found->id;
-    const bool isOpen = chosen && found->isOpen;
-    const bool ready = obstacle().isEmpty();
-    acts()->button(u"take"_s)->setText(chosen && found->isMine ? tr("Unassign") : tr("Assign to me"));
-    acts()->setAllowed(u"take"_s, ready && isOpen);
-    acts()->setAllowed(u"note"_s, ready && chosen);
-    acts()->setAllowed(u"handOver"_s, ready && isOpen && !found->takenBy.isEmpty());
-    acts()->setReason(!ready                               ? obstacle()
-                      : !chosen                            ? tr("Select a case.")
-                      : isOpen && found->takenBy.isEmpty() ? tr("Assign the case to yourself before you reassign it.")
-                                                           : QString());
-}
-
-void CasesPanel::trigger(const QString& id)
-{
-    if (!detail()->record())
-        return;
-    const CaseRecord found = *detail()->record(); // a copy: the list goes on while a dialog is open
-    if (id == u"note"_s) {
-        auto* dialog = new recovery::NoteDialog(this, caseSubject(found));
-        connect(dialog, &recovery::NoteDialog::noteGiven, this,
-                [this, found](const QString& note) { send(Work::Note, found, note, tr("Note added.")); });
-        dialog->open();
-    } else if (id == u"handOver"_s) {
-        auto* dialog = new recovery::HandOverDialog(session(), this, caseSubject(found));
-        connect(dialog, &recovery::HandOverDialog::personChosen, this, [this, found](const QString& login) {
-            send(Work::HandOver, found, login, tr("Reassigned to %1.").arg(login));
-        });
-        dialog->open();
-    } else {
-        send(found.isMine ? Work::GiveBack : Work::Take, found, {},
-             found.isMine ? tr("Unassigned.") : tr("Assigned to you."));
-    }
-}
-
-void CasesPanel::send(Work work, const CaseRecord& found, const QString& text, const QString& done)
-{
-    submit(workAct(work, {u"case/%1"_s.arg(found.id)}, caseSubject(found), text), [this, done](const ActState& state) {
-        if (messageOf(state).kind == MessageBand::Kind::Quiet)
-            showResult(MessageBand::Kind::Quiet, done);
-        refreshNow();
-        readCounts();
-    });
-}
-
 void CasesPanel::askForEnd(const QString& act, const QString& objectId)
 {
     requestEnd(session(), act, objectId, *detail()->record(), this, [this](const QString&) {
@@ -182,8 +130,6 @@ void CasesPanel::askForEnd(const QString& act, const QString& objectId)
 
 void CasesPanel::retranslate()
 {
-    acts()->button(u"note"_s)->setText(tr("Add note…"));
-    acts()->button(u"handOver"_s)->setText(tr("Reassign…"));
     scopes()->setAccessibleName(tr("Case filter"));
     filterField()->setPlaceholderText(tr("field:value, for example type:duplicate_charge or merchant:shop"));
     showScopes();

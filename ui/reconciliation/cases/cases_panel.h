@@ -1,16 +1,15 @@
 // The tab "Cases": what contradicts the books, the oldest first, and the work on it.
 #pragma once
 
-#include "ui/lists/list_page.h"
 #include "ui/reconciliation/cases/case_detail.h"
 #include "ui/reconciliation/cases/case_source.h"
-#include "ui/records/recovery/work_store.h"
+#include "ui/records/recovery/work_page.h"
 
 #include <QTimer>
 
 namespace tekil::ui::reconciliation {
 
-class CasesPanel : public ListPage {
+class CasesPanel : public recovery::WorkPage {
     Q_OBJECT
 public:
     explicit CasesPanel(Session* session);
@@ -28,10 +27,7 @@ private:
     EmptyText emptyText() const override;
     void retranslate() override;
     void refreshRows() override;
-    void updateActions() override;
-    void trigger(const QString& id) override;
     void showScopes();
-    void send(recovery::Work work, const CaseRecord& found, const QString& text, const QString& done);
     void askForEnd(const QString& act, const QString& objectId);
 
     CaseCounts m_counts;

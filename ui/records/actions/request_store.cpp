@@ -5,6 +5,7 @@
 #include "ui/db/list_query.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_items.h"
+#include "ui/records/recovery/work_page.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -49,13 +50,16 @@ bool waitsForDecision(RequestState state)
     return state == RequestState::Pending || state == RequestState::SentBack;
 }
 
-QVector<Query> listQueries(const QString& which, std::int64_t newsSinceUs)
+std::optional<QVector<Query>> listQueries(const QString& which, const QString& filter, std::int64_t nowUs,
+                                          std::int64_t newsSinceUs)
 {
     const bool waits = which == u"for_me"_s || which == u"mine"_s;
     ListQuery list(sqlActions::list);
     list.where(which, {}).order(waits ? u"oldest"_s : u"newest"_s).value(u":limit"_s, kListRows);
-    return {list.build(), statement(sqlActions::counts),
-            statement(sqlActions::news, {{u":since_us"_s, qlonglong(newsSinceUs)}})};
+    if (!applyFilter(list, recovery::workTerms(), filter, nowUs))
+        return std::nullopt;
+    return QVector{list.build(), statement(sqlActions::counts),
+                   statement(sqlActions::news, {{u":since_us"_s, qlonglong(newsSinceUs)}})};
 }
 
 RequestHead headOf(const Row& row)

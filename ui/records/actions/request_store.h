@@ -19,7 +19,8 @@ struct RequestLists {
     QVector<RequestNews> news; // the oldest first
 };
 // which: "for_me", "mine", "decided", "expired".
-QVector<Query> listQueries(const QString& which, std::int64_t newsSinceUs);
+std::optional<QVector<Query>> listQueries(const QString& which, const QString& filter, std::int64_t nowUs,
+                                          std::int64_t newsSinceUs);
 RequestLists listsOf(const Answer& answer);
 
 RequestHead headOf(const Row& row);

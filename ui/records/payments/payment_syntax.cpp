@@ -29,6 +29,14 @@ QVector<std::pair<QString, QString>> statusChoices(const FilterTerms& terms)
 
 } // namespace
 
+bool applyFilter(ListQuery& list, const FilterTerms& terms, const QString& text, std::int64_t nowUs)
+{
+    const auto parsed = PaymentFilter::parseWith(terms, text, {nowUs, formatter().zone()});
+    if (const auto* filter = std::get_if<PaymentFilter>(&parsed))
+        filter->applyTo(list);
+    return std::holds_alternative<PaymentFilter>(parsed);
+}
+
 QVector<FilterControl> controlsOf(const FilterTerms& terms)
 {
     using Kind = FilterControl::Kind;

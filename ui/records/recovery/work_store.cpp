@@ -4,12 +4,9 @@
 #include "sql_console.h"
 #include "ui/db/list_query.h"
 #include "ui/shell/act_words.h"
-#include "ui/widgets/tables/record_model.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
-
-#include <algorithm>
 
 namespace tekil::ui::recovery {
 
@@ -60,13 +57,6 @@ Act workAct(Work work, const QStringList& operationIds, const QString& subject, 
 Query peopleQuery()
 {
     return statement(sql::console::desk::people);
-}
-
-bool isAllMine(const RecordModel& model, const QVector<int>& rows, const QString& login)
-{
-    const int with = model.columnOf(u"with"_s);
-    return !rows.isEmpty()
-           && std::all_of(rows.begin(), rows.end(), [&](int row) { return model.raw(row, with).toString() == login; });
 }
 
 Tally tallyOf(const QJsonObject& answer)

@@ -5,10 +5,6 @@
 
 #include <QMap>
 
-namespace tekil::ui {
-class RecordModel;
-} // namespace tekil::ui
-
 namespace tekil::ui::recovery {
 
 enum class Work : std::uint8_t { Take, GiveBack, HandOver, Note, AskNow };
@@ -17,9 +13,6 @@ enum class Work : std::uint8_t { Take, GiveBack, HandOver, Note, AskNow };
 Act workAct(Work work, const QStringList& operationIds, const QString& subject, const QString& text);
 
 Query peopleQuery(); // rows: login, role
-
-// Whether each of them is with this person.
-bool isAllMine(const RecordModel& model, const QVector<int>& rows, const QString& login);
 
 // What became of the payments of one act.
 struct Tally {

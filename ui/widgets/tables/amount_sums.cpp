@@ -40,9 +40,10 @@ QStringList AmountSums::texts() const
     return parts;
 }
 
-AmountSums sumOf(const RecordModel& model, const QVector<int>& rows, const QString& columnId)
+AmountSums sumOf(const RecordModel& model, const QVector<int>& rows)
 {
-    const int column = model.columnOf(columnId);
+    const auto money = std::ranges::find(model.columns(), ColumnKind::Money, &Column::kind);
+    const auto column = static_cast<int>(money - model.columns().begin());
     AmountSums sums;
     for (const int row : rows)
         if (const QVariant raw = model.raw(row, column); raw.isValid())

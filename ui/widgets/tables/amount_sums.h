@@ -24,8 +24,7 @@ private:
     QStringList m_leftOut;
 };
 
-// Of a table's selection: what its column of money comes to.
-AmountSums sumOf(const RecordModel& model, const QVector<int>& rows,
-                 const QString& columnId = QStringLiteral("amount"));
+// Of a table's selection: what its first column of money comes to.
+AmountSums sumOf(const RecordModel& model, const QVector<int>& rows);
 
 } // namespace tekil::ui
