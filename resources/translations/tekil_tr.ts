@@ -2225,6 +2225,10 @@
         <source>sent back an earlier request</source>
         <translation>önceki bir talebi geri gönderdi</translation>
     </message>
+    <message>
+        <source>added a note</source>
+        <translation>not ekledi</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -2707,6 +2711,14 @@
         <source>%1 above %2</source>
         <comment>a metric, its threshold</comment>
         <translation>%1: %2 eşiğinin üzerinde</translation>
+    </message>
+    <message>
+        <source>Late payouts from %1: %2</source>
+        <translation>%1 için geciken hakediş: %2</translation>
+    </message>
+    <message>
+        <source>Import the bank statement, or contact the provider.</source>
+        <translation>Banka ekstresini içe aktarın veya sağlayıcıyla görüşün.</translation>
     </message>
 </context>
 <context>
@@ -3220,6 +3232,10 @@
         <translation>
             <numerusform>%n işlem</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>You left it out.</source>
+        <translation>Siz hariç tuttunuz.</translation>
     </message>
 </context>
 <context>
@@ -6041,37 +6057,6 @@
     </message>
 </context>
 <context>
-    <name>InboxFilter</name>
-    <message>
-        <source>Assigned to me</source>
-        <translation>Bana atanan</translation>
-    </message>
-    <message>
-        <source>Unassigned</source>
-        <translation>Atanmadı</translation>
-    </message>
-    <message>
-        <source>Created today</source>
-        <translation>Bugün oluşturulanlar</translation>
-    </message>
-    <message>
-        <source>Created before today</source>
-        <translation>Bugünden önce oluşturulanlar</translation>
-    </message>
-    <message>
-        <source>Older than a week</source>
-        <translation>Bir haftadan eski olanlar</translation>
-    </message>
-    <message>
-        <source>Kind</source>
-        <translation>Tür</translation>
-    </message>
-    <message>
-        <source>Role</source>
-        <translation>Rol</translation>
-    </message>
-</context>
-<context>
     <name>InboxItems</name>
     <message>
         <source>Payment</source>
@@ -6157,6 +6142,14 @@
         <source>Its delivery failed too often. Retry or discard it.</source>
         <translation>İletimi çok kez başarısız oldu. Yeniden deneyin veya silin.</translation>
     </message>
+    <message>
+        <source>Quarantined</source>
+        <translation>Karantinada</translation>
+    </message>
+    <message>
+        <source>Nothing was imported. Read the reason in the file&apos;s record, then import a corrected file.</source>
+        <translation>Hiçbir şey içe aktarılmadı. Nedeni dosyanın kaydında okuyun, ardından düzeltilmiş dosyayı içe aktarın.</translation>
+    </message>
 </context>
 <context>
     <name>InsightBreakdown</name>
@@ -6185,8 +6178,9 @@
         <translation>Toplam</translation>
     </message>
     <message>
-        <source>Not charged, by settlement file or approval</source>
-        <translation>Tahsil edilmedi (dosya veya onayla)</translation>
+        <source>Not charged: %1</source>
+        <comment>its source</comment>
+        <translation>Tahsil edilmedi: %1</translation>
     </message>
 </context>
 <context>
@@ -13876,13 +13870,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::RecordHead</name>
-    <message>
-        <source>Close</source>
-        <translation>Kapat</translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::RecordInspector</name>
     <message>
         <source>Not connected. Actions are unavailable.</source>
@@ -14862,27 +14849,11 @@
         <source>No expired requests.</source>
         <translation>Süresi dolan talep yok.</translation>
     </message>
-    <message>
-        <source>No other requests need your approval.</source>
-        <translation>Onayınızı bekleyen başka talep yok.</translation>
-    </message>
-    <message>
-        <source>No other pending requests.</source>
-        <translation>Onay bekleyen başka talep yok.</translation>
-    </message>
-    <message>
-        <source>Another operator must approve your requests.</source>
-        <translation>Taleplerinizi başka bir operatör onaylar.</translation>
-    </message>
     <message numerus="yes">
         <source>Latest %n, newest first.</source>
         <translation>
             <numerusform>Son %n talep, yeniden eskiye.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>These requests moved no money.</source>
-        <translation>Bu taleplerde para hareketi olmadı.</translation>
     </message>
     <message numerus="yes">
         <source>%n to approve</source>
@@ -14917,6 +14888,18 @@
     <message>
         <source>Request filter</source>
         <translation>Talep filtresi</translation>
+    </message>
+    <message>
+        <source>No items match.</source>
+        <translation>Eşleşen iş yok.</translation>
+    </message>
+    <message>
+        <source>Clear filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>Invoice or requester</source>
+        <translation>Fatura veya talep eden</translation>
     </message>
 </context>
 <context>
@@ -14969,6 +14952,10 @@
     <message>
         <source>Include anyway</source>
         <translation>Yine de dahil et</translation>
+    </message>
+    <message>
+        <source>Include</source>
+        <translation>Dahil et</translation>
     </message>
 </context>
 <context>
@@ -15202,10 +15189,6 @@
     <message>
         <source>Edit and resubmit…</source>
         <translation>Düzenle ve yeniden gönder…</translation>
-    </message>
-    <message>
-        <source>Enter it again in Setup</source>
-        <translation>Tanımlar&apos;da yeniden gir</translation>
     </message>
     <message>
         <source>To sign in as finance1, open the menu at the top right.</source>
@@ -16312,31 +16295,9 @@
             <numerusform>aynı nedenli %n işlem</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n selected</source>
-        <translation>
-            <numerusform>%n seçili</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Unassign</source>
-        <translation>Atamayı kaldır</translation>
-    </message>
-    <message>
-        <source>Assign to me</source>
-        <translation>Üzerime al</translation>
-    </message>
-    <message>
-        <source>Select at most %1 items.</source>
-        <translation>En fazla %1 iş seçin.</translation>
-    </message>
     <message>
         <source>The list is loading.</source>
         <translation>Liste yükleniyor.</translation>
-    </message>
-    <message>
-        <source>The selected items are no longer listed.</source>
-        <translation>Seçili işler artık listede yok.</translation>
     </message>
     <message>
         <source>Select items or a cause.</source>
@@ -16354,12 +16315,6 @@
         <source>Nothing was changed.</source>
         <translation>Değişiklik yapılmadı.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n items</source>
-        <translation>
-            <numerusform>%n iş</numerusform>
-        </translation>
-    </message>
     <message>
         <source>field:value, for example kind:refund or amount&gt;%1</source>
         <translation>alan:değer, örneğin kind:refund veya amount&gt;%1</translation>
@@ -16371,10 +16326,6 @@
     <message>
         <source>Inquire now</source>
         <translation>Sorgula</translation>
-    </message>
-    <message>
-        <source>Add note…</source>
-        <translation>Not ekle…</translation>
     </message>
     <message>
         <source>More</source>
@@ -16750,6 +16701,14 @@
     <message>
         <source>Export</source>
         <translation>Dışa aktar</translation>
+    </message>
+    <message>
+        <source>Show reservations</source>
+        <translation>Blokeleri göster</translation>
+    </message>
+    <message>
+        <source>Hide reservations</source>
+        <translation>Blokeleri gizle</translation>
     </message>
 </context>
 <context>
@@ -18103,14 +18062,6 @@
         <translation>Açık vakaları göster</translation>
     </message>
     <message>
-        <source>Select a case.</source>
-        <translation>Bir vaka seçin.</translation>
-    </message>
-    <message>
-        <source>Add note…</source>
-        <translation>Not ekle…</translation>
-    </message>
-    <message>
         <source>Assigned to me</source>
         <translation>Bana atanan</translation>
     </message>
@@ -18135,40 +18086,8 @@
         <translation>Vaka bulunamadı.</translation>
     </message>
     <message>
-        <source>Unassign</source>
-        <translation>Atamayı kaldır</translation>
-    </message>
-    <message>
-        <source>Assign to me</source>
-        <translation>Üzerime al</translation>
-    </message>
-    <message>
-        <source>Assign the case to yourself before you reassign it.</source>
-        <translation>Başkasına atamadan önce vakayı üzerinize alın.</translation>
-    </message>
-    <message>
-        <source>Unassigned.</source>
-        <translation>Atama kaldırıldı.</translation>
-    </message>
-    <message>
-        <source>Assigned to you.</source>
-        <translation>Vaka size atandı.</translation>
-    </message>
-    <message>
-        <source>Note added.</source>
-        <translation>Not eklendi.</translation>
-    </message>
-    <message>
-        <source>Reassigned to %1.</source>
-        <translation>Yeni sorumlu: %1.</translation>
-    </message>
-    <message>
         <source>Request submitted. Another operator must approve it.</source>
         <translation>Talep onaya gönderildi. Başka bir operatörün onayı gerekiyor.</translation>
-    </message>
-    <message>
-        <source>Reassign…</source>
-        <translation>Başkasına ata…</translation>
     </message>
     <message>
         <source>Case filter</source>
@@ -19455,6 +19374,69 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::recovery::WorkPage</name>
+    <message>
+        <source>Assigned to me</source>
+        <translation>Bana atanan</translation>
+    </message>
+    <message>
+        <source>Unassigned</source>
+        <translation>Atanmadı</translation>
+    </message>
+    <message>
+        <source>Created today</source>
+        <translation>Bugün oluşturulanlar</translation>
+    </message>
+    <message>
+        <source>Created before today</source>
+        <translation>Bugünden önce oluşturulanlar</translation>
+    </message>
+    <message>
+        <source>Older than a week</source>
+        <translation>Bir haftadan eski olanlar</translation>
+    </message>
+    <message>
+        <source>Select at most %1 items.</source>
+        <translation>En fazla %1 iş seçin.</translation>
+    </message>
+    <message>
+        <source>The selected items are no longer listed.</source>
+        <translation>Seçili işler artık listede yok.</translation>
+    </message>
+    <message>
+        <source>Select one or more items.</source>
+        <translation>Bir veya daha çok iş seçin.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n selected</source>
+        <translation>
+            <numerusform>%n seçili</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unassign</source>
+        <translation>Atamayı kaldır</translation>
+    </message>
+    <message>
+        <source>Assign to me</source>
+        <translation>Üzerime al</translation>
+    </message>
+    <message>
+        <source>Add note…</source>
+        <translation>Not ekle…</translation>
+    </message>
+    <message>
+        <source>Reassign…</source>
+        <translation>Başkasına ata…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n items</source>
+        <translation>
+            <numerusform>%n iş</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::reports::ReportForm</name>
     <message>
         <source>Account number</source>
@@ -19609,6 +19591,10 @@
         <source>It must first be approved, rejected or withdrawn on the Approvals page.</source>
         <translation>Önce o talep Onaylar sayfasında onaylanmalı, reddedilmeli veya geri çekilmelidir.</translation>
     </message>
+    <message>
+        <source>The secrets of the earlier request were discarded.</source>
+        <translation>Önceki talebin gizli bilgileri silindi.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::setup::SetupPage</name>
@@ -19623,6 +19609,18 @@
     <message>
         <source>Day close, Reports and Insights count days in it. Change it with “tekild day zone”.</source>
         <translation>Gün sonu, Raporlar ve Analizler günleri bu saat dilimine göre sayar. Değiştirmek için “tekild day zone” komutunu kullanın.</translation>
+    </message>
+    <message>
+        <source>This request cannot be edited.</source>
+        <translation>Bu talep düzenlenemiyor.</translation>
+    </message>
+    <message>
+        <source>Enter the change again.</source>
+        <translation>Değişikliği yeniden girin.</translation>
+    </message>
+    <message>
+        <source>withdraw the earlier request</source>
+        <translation>önceki talebi geri çekme</translation>
     </message>
 </context>
 <context>
@@ -19745,6 +19743,22 @@
     <message>
         <source>Disputes</source>
         <translation>İtirazlar</translation>
+    </message>
+    <message>
+        <source>Assignee</source>
+        <translation>Sorumlu</translation>
+    </message>
+    <message>
+        <source>No items match.</source>
+        <translation>Eşleşen iş yok.</translation>
+    </message>
+    <message>
+        <source>Clear filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>field:value, for example merchant:shop or assignee:me</source>
+        <translation>alan:değer, örneğin merchant:shop veya assignee:me</translation>
     </message>
 </context>
 <context>
