@@ -458,7 +458,7 @@ void RequestDetail::showRecord()
 {
     showBody();
     m_sentence->setText(effectSentence(currentHead()));
-    m_found->setEvidence(m_record->found);
+    m_found->setEvidence(m_record->found.isEmpty() ? m_record->now.value(u"evidence").toArray() : m_record->found);
     m_bulk->setVisible(isBulk(m_record->head.kind));
     m_entriesTitle->setHidden(isBulk(m_record->head.kind));
     showMarks();

@@ -1,7 +1,8 @@
 -- needs: evidence/outcome_subject
 -- Up to three settlement lines that name no operation and may be this one: of the same provider and amount, and close in time.
 -- They include every suggested match, and also lines of held files, refunds and withdrawals, which get no suggestion.
--- A line is left out once its suggestion is rejected or its case is resolved.
+-- A line is left out once it is matched or refunded, or its suggestion is rejected. Closing its case or posting it to suspense does not
+-- say whose money it is.
 create or replace function tekil.similar_lines(subject tekil.outcome_subject) returns setof jsonb
     language plpgsql stable
     set search_path = pg_catalog
@@ -19,7 +20,8 @@ begin
     select jsonb_build_object('source', 'suggested_match', 'supports', 'happened', 'key', 'line ' || l.line_id, 'file', f.name,
                'physicalLine', l.physical_line, 'providerReference', l.provider_ref, 'amountMinor', abs(l.amount_minor),
                'currency', l.currency, 'day', coalesce(l.booking_date, l.event_at::date, f.imported_at::date), 'page', 'reconciliation',
-               'recordId', coalesce('case/' || c.case_id, 'file/' || f.file_id))
+               'recordId', coalesce('case/' || c.case_id, 'file/' || f.file_id),
+               'isPosted', (select true from tekil.case_booking b where b.case_id = c.case_id limit 1))
       from (select * from tekil.settlement_line x
              where subject.object <> 'withdrawal' and x.payment_id is null and x.kind in ('sale', 'refund')
                and x.provider_id = subject.provider_id and x.currency = subject.currency
@@ -36,14 +38,15 @@ begin
             offset 0) l
      cross join lateral (select * from tekil.settlement_file x where x.file_id = l.file_id offset 0) f
       left join lateral (select * from tekil.settlement_proposal x where x.line_id = l.line_id and x.payment_id = subject.id offset 0) p on true
-      left join lateral (select x.case_id, x.state from tekil.reconciliation_case x
+      left join lateral (select x.case_id from tekil.reconciliation_case x
                           where x.operation_id is null and x.line_id = l.line_id
                             and x.subject = case l.occurrence when 1 then l.line_key else md5(l.line_key || ' ' || l.occurrence)::uuid end
                           order by x.case_id desc limit 1) c on true
      where (l.event_at is null or l.event_at between subject.sent_at - interval '1 day' and until)
        and case when p.proposal_id is not null then p.outcome is null
                 else is_undecided and (l.event_at is not null or f.imported_at >= subject.sent_at) end
-       and c.state is distinct from 'resolved' and not exists (select from tekil.settlement_match m where m.line_id = l.line_id)
+       and not exists (select from tekil.action_request r where r.object_id = c.case_id::text and r.kind = 'return_charge' and r.state = 'executed')
+       and not exists (select from tekil.settlement_match m where m.line_id = l.line_id)
      order by l.line_id limit 3;
 end
 $$;

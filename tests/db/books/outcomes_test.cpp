@@ -119,6 +119,31 @@ private Q_SLOTS:
         QCOMPARE(evidence(desk, id), "suggested_match happened"s);
     }
 
+    void aSuggestedLineStaysEvidenceUntilItIsRefunded_data()
+    {
+        QTest::addColumn<QString>("after");
+        QTest::newRow("book_difference") << u"suggested_match happened"_s;
+        QTest::newRow("close_case") << u"suggested_match happened"_s;
+        QTest::newRow("return_charge") << QString();
+    }
+    void aSuggestedLineStaysEvidenceUntilItIsRefunded()
+    {
+        QFETCH(QString, after);
+        ActionDesk desk(QTest::currentDataTag());
+        const std::string id = desk.unknown("u", 500).id.text();
+        importUnnamed(desk, 500);
+        must(reconciliation::applyConsequences(desk.engine, desk.instance));
+        const Ask ask{.kind = QTest::currentDataTag(),
+                      .object = desk.sql("select case_id from tekil.settlement_proposal"),
+                      .reasonCode = "investigated"};
+        const QJsonObject seen = desk.preview(desk.as("ops1"), ask);
+        desk.approved(ask);
+        QCOMPARE(desk.execute(), "executed"s);
+        QCOMPARE(evidence(desk, id), after.toStdString());
+        QVERIFY(seen["warnings"_L1].toArray().contains(u"match_suggested"_s));
+        QCOMPARE(seen["evidence"_L1][0]["recordId"_L1].toString().toStdString(), id);
+    }
+
     void aBulkRequestSkipsOrLeavesOutContradictedItems()
     {
         ActionDesk desk("contradicted");

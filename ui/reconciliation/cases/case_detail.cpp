@@ -7,6 +7,8 @@
 #include "ui/records/transfers/record_link.h"
 #include "ui/widgets/text/format.h"
 
+#include <QJsonDocument>
+
 #include <algorithm>
 
 namespace tekil::ui::reconciliation {
@@ -22,9 +24,10 @@ CaseDetail::CaseDetail(Session* session)
     QStringList requests;
     for (const actions::ActionKind& kind : actions::actionKinds())
         requests << kind.code;
-    arrange(stacked({m_whatToDo, m_outcome, m_differences, m_toldTitle, m_told, m_notes}), requests);
+    arrange(stacked({m_evidence, m_whatToDo, m_outcome, m_differences, m_toldTitle, m_told, m_notes}), requests);
     for (const QString& link : {u"payment"_s, u"account"_s, u"file"_s, u"request"_s})
         acts()->add(link, {}, {}, link == u"payment");
+    connect(m_evidence, &evidence::EvidenceView::recordWanted, this, &DetailView::recordWanted);
     connect(session, &Session::stateChanged, this, &CaseDetail::showActs);
     retranslate();
 }
@@ -36,6 +39,7 @@ void CaseDetail::received(const Answer& got)
         m_record.reset();
         return showNotice(tr("Case not found."), recordId());
     }
+    m_evidence->setEvidence(QJsonDocument::fromJson(got.rows.front().front().text(26).toUtf8()).array());
     if (m_record == read)
         return showBody(); // a reading before may have failed
     m_record = std::move(read);

@@ -4,6 +4,7 @@
 
 #include "ui/lists/record_inspector.h"
 #include "ui/reconciliation/cases/case_record.h"
+#include "ui/records/evidence/evidence_view.h"
 
 namespace tekil::ui {
 class ChangeTable;
@@ -42,6 +43,7 @@ private:
     Label *m_whatToDo, *m_outcome, *m_toldTitle, *m_told;
     ChangeTable* m_differences;
     payments::NotesBlock* m_notes;
+    evidence::EvidenceView* m_evidence = new evidence::EvidenceView;
 };
 
 } // namespace tekil::ui::reconciliation

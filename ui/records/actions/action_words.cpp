@@ -138,7 +138,7 @@ bool isAboutCase(const RequestHead& head)
 
 QString kindWord(const QString& kind)
 {
-    const QString name = actionKind(kind).text({}).name;
+    const QString name = actionKind(kind).text({.operation = isBulk(kind) ? u"mixed"_s : QString()}).name;
     return name.isEmpty() ? kind : name;
 }
 
@@ -460,6 +460,8 @@ QString warningWords(const QString& code)
             "This payment only asked for a hold. Mark it as charged only if the provider has captured it.");
     if (code == u"provider_has_it"_s || code == u"provider_lacks_it"_s)
         return Words::tr("The provider's own evidence contradicts this request.");
+    if (code == u"match_suggested"_s)
+        return Words::tr("This charge may belong to a payment. Accept or reject the suggested match first.");
     if (code == u"possibly_refunded"_s)
         return Words::tr("This payment may already be refunded at the provider. Check there first.");
     if (code == u"refund_stays_due"_s)

@@ -47,7 +47,13 @@ QString evidenceSentence(const QJsonObject& item)
     if (source == u"provider_report"_s)
         return reportSentence(item[u"code"_s].toString(), reference);
     if (source == u"suggested_match"_s)
-        return suggestionPattern(item[u"object"_s].toString()).arg(dayText(item[u"day"_s].toString()), reference);
+        return suggestionPattern(item[u"object"_s].toString()).arg(dayText(item[u"day"_s].toString()), reference)
+               + (item[u"isPosted"].toBool() ? u' ' + Text::tr("Its amount has already been posted as a difference.")
+                                             : QString());
+    if (source == u"suggested_payment"_s)
+        return Text::tr("This charge probably is the payment of invoice %1, which is %2.")
+            .arg(item[u"invoice"].toString(),
+                 wordOf(statusFromName(item[u"status"].toString()).value_or(Shape::Unknown)));
     if (source == u"void_line"_s)
         return Text::tr("%1, line %2, lists this charge as voided.").arg(file, line);
     if (source == u"absent_from_file"_s)
