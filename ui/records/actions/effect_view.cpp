@@ -455,6 +455,12 @@ private:
             if (m_inTwoSteps)
                 steps << std::pair(available + reserved, pending);
             steps << std::pair(available + reserved + account.postedMinor, pending - account.reservedMinor);
+            const std::int64_t owed = balance[u"owedMinor"].toInteger(); // a credit repays it at once
+            const std::int64_t repaid = std::clamp<std::int64_t>(steps.back().first - steps.back().second, 0, owed);
+            steps.back().first -= repaid;
+            if (repaid > 0)
+                m_view.changes << ChangeRow{
+                    Words::tr("Debt"), QStringList(steps.size() - 1, money(owed)) << money(owed - repaid), false, true};
             QStringList posted, held, free;
             for (const auto& [all, kept] : steps) {
                 posted << money(all);
