@@ -153,7 +153,9 @@ QString webhookDetails(const KeyEvent& event)
 QString actSentence(const KeyEvent& event)
 {
     const QString act = event.facts.value(u"act"_s).toString(), by = event.facts.value(u"by"_s).toString();
-    const QString kind = actions::kindWord(event.facts.value(u"kind"_s).toString());
+    const QString code = event.facts[u"kind"].toString(), operation = event.facts[u"operation"].toString();
+    const QString kind = operation.isEmpty() ? actions::kindWord(code)
+                                             : actions::actionKind(code).text({.operation = operation}).name;
     if (act == u"request"_s)
         return Words::tr("%1 requested: %2", "a person, an act").arg(by, kind);
     if (act == u"approve"_s)
