@@ -18,7 +18,7 @@ QVector<Column> entryColumns()
     const auto word = [](const char* text) { return QCoreApplication::translate("EntryColumns", text); };
     QVector<Column> columns{
         {u"time"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Time")), ColumnKind::Time, 164, false, true, false},
-        {u"entry"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Entry")), ColumnKind::Text, 84},
+        {u"entry"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Entry")), ColumnKind::Text, 108},
         {u"payment"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Record")), ColumnKind::Id, 88},
         {u"reference"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Invoice or reference")), ColumnKind::Text, 140},
         {u"other"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Counterparty")), ColumnKind::Text, 150},

@@ -27,7 +27,7 @@ QVector<Column> reservationColumns()
         {u"age"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Age")), ColumnKind::Age, 104},
         {u"invoice"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Invoice or reference")), ColumnKind::Text, 140},
         {u"payment"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Record")), ColumnKind::Id, 88},
-        {u"outcome"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Outcome")), ColumnKind::Text, 200},
+        {u"outcome"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Outcome")), ColumnKind::Text, 230},
     };
     columns[AgeAt].dropOrder = 1;
     columns[PaymentAt].dropOrder = 2;

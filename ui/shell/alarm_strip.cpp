@@ -280,7 +280,9 @@ void AlarmStrip::fit()
     const auto needs = [](const Slot& place) {
         return place.line->minimumSizeHint().width() + place.acknowledge->sizeHint().width() + px(16);
     };
+    const QString answeredText = tr("%n acknowledged or snoozed", "alarms", static_cast<int>(answered));
     int left = width() - px(28) - m_title->sizeHint().width() - px(150)
+               - (answered > 0 ? m_all->fontMetrics().horizontalAdvance(answeredText) : 0)
                - (m_resume->isHidden() ? 0 : m_resume->sizeHint().width() + px(8));
     qsizetype fitting = 0;
     for (std::size_t i = 0; i < m_slots.size(); ++i) {
@@ -296,7 +298,7 @@ void AlarmStrip::fit()
     if (waiting > fitting)
         rest << tr("%n more", "alarms", static_cast<int>(waiting - fitting));
     if (answered > 0)
-        rest << tr("%n acknowledged or snoozed", "alarms", static_cast<int>(answered));
+        rest << answeredText;
     m_all->setText(rest.isEmpty() ? tr("All", "alarms") : rest.join(u" · "_s));
     m_all->setAccessibleName(tr("All alarms"));
     m_all->setVisible(!m_alarms.isEmpty());

@@ -111,7 +111,7 @@ QVector<Column> bulkColumns()
     return {{u"state"_s, ItemText::tr("Status"), ColumnKind::State, 128},
             {u"amount"_s, ItemText::tr("Amount"), ColumnKind::Money, 80},
             {u"currency"_s, {}, ColumnKind::Currency, 44},
-            {u"invoice"_s, ItemText::tr("Invoice"), ColumnKind::Text, 88},
+            {u"invoice"_s, ItemText::tr("Invoice"), ColumnKind::Text, 136},
             {.id = u"remark"_s, .title = ItemText::tr("Details"), .width = 160, .whole = true},
             {.id = u"merchant"_s, .title = ItemText::tr("Merchant"), .width = 90, .dropOrder = 1, .secondary = true},
             {.id = u"provider"_s, .title = ItemText::tr("Provider"), .width = 90, .dropOrder = 2, .secondary = true},

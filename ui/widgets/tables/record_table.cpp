@@ -166,9 +166,10 @@ void RecordTable::connectModel()
     connect(m_model, &Model::modelReset, this, &RecordTable::restoreIds);
     connect(m_model, &Model::dataChanged, this,
             [this](const QModelIndex& from, const QModelIndex& to, const QVector<int>& roles) {
+                if (from.column() != to.column() || isFigure(m_model->columns().at(to.column())))
+                    fitFigures(from.row(), to.row());
                 if (!roles.isEmpty() && !roles.contains(RawRole))
                     return;
-                fitFigures(from.row(), to.row());
                 for (int column = from.column(); column <= to.column(); ++column)
                     for (int row = from.row(); row <= to.row() && !isNewWord(column); ++row)
                         m_marks->mark(m_model->recordId(row), column);
@@ -306,15 +307,18 @@ void RecordTable::resetColumns()
 // What the widest figure needs: its column is not narrower, unless the reader made it so.
 void RecordTable::fitFigures(int first, int last)
 {
+    const QFontMetrics metrics(faceFont(Face::Body));
     bool wider = false;
     for (int column = 0; column < m_model->columns().size(); ++column) {
         if (!isFigure(m_model->columns().at(column)))
             continue;
         QString& longest = m_longest[m_model->columns().at(column).id];
         for (int row = first; row <= last; ++row) {
-            // All digits are of one width.
             const QString text = m_model->index(row, column).data().toString();
-            if (text.size() <= longest.size())
+            const bool hasWords = !text.isEmpty() && text.front().isLetter(); // only digits all have one width
+            if (text == longest
+                || (hasWords ? metrics.horizontalAdvance(text) <= metrics.horizontalAdvance(longest)
+                             : text.size() <= longest.size()))
                 continue;
             longest = text;
             wider = true;

@@ -158,7 +158,8 @@ void RecordDelegate::paintText(QPainter& painter, const QRect& cell, int baselin
     const auto mode = column.kind == ColumnKind::Key || isReference || isName ? Qt::ElideMiddle : Qt::ElideRight;
     QString text = index.data(Qt::DisplayRole).toString();
     // Where the reader made a column of figures too narrow for one, it is not shown at all.
-    if (!isReference && (isFigure(column) || column.kind == ColumnKind::Age)
+    const bool isProse = column.whole && std::ranges::any_of(text, [](QChar c) { return c.isLetter(); });
+    if (!isReference && !isProse && (isFigure(column) || column.kind == ColumnKind::Age)
         && metrics.horizontalAdvance(text) > cell.width() + 1)
         text = u"…"_s;
     else
