@@ -57,6 +57,7 @@ SetupDialog::SetupDialog(Session* session, SetupAction action, SetupEntry entry,
     if (!draft.isEmpty()
         && (m_action.secret != SecretKind::None || m_form->has(u"givenApiSecret"_s) || m_form->has(u"channelUrl"_s)))
         lines.insert(2, tr("The secrets of the earlier request were discarded."));
+    lines.prepend(draft[u"objection"].toString());
     lines.removeAll(QString());
     setHeading(title, lines.join(u'\n'));
     body()->addWidget(m_form);
@@ -239,6 +240,8 @@ bool SetupDialog::markRefusal(const QJsonObject& answer)
         facts[u"problem"_s] = u"range"_s;
         return m_form->markWrong(u"value"_s, setupProblemText(facts));
     }
+    if (code == u"no_change"_s)
+        return m_form->markWrong(u"givenApiSecret"_s, tr("Enter the new secret, or change another field."));
     const QString field = facts[u"field"_s].toString();
     const QStringList candidates = code.startsWith(u"text_"_s) ? QStringList{u"reason"_s}
                                    : field == u"name"_s        ? nameFields()

@@ -4,7 +4,9 @@ select coalesce(e.id, a.account_id::text),
        coalesce(e.settings, jsonb_build_object('owner', a.owner_name, 'currency', a.currency))::text, r.request_id::text,
        n.noun, r.kind, coalesce(r.evidence ->> 'change', case r.kind when 'fund_account' then 'fund' else 'set' end),
        (r.evidence - case when r.evidence ->> 'channelKind' <> 'email' then 'channelUrl' else '' end
-        || jsonb_build_object('reason', r.reason, 'value', r.amount_minor)
+        || jsonb_build_object('reason', r.reason, 'value', r.amount_minor, 'objection', (
+               select max(concat(d.decided_by, ': “', d.reason, '”')) from console.action_decision d
+                where d.request_id = r.request_id and d.decision = 'send_back'))
         || jsonb_strip_nulls(jsonb_build_object('name', r.object_id, 'login', r.object_id, 'existingLogin', r.object_id, 'merchant', r.object_id,
                'limitCurrency', r.currency, 'amount', round(r.amount_minor / 10::numeric ^ r.exponent, r.exponent)::text,
                'removeApiSecret', r.evidence -> 'apiSecret' = 'null', 'removeClientCertificate', r.evidence -> 'clientCertificate' = 'null',

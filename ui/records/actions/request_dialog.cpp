@@ -108,6 +108,12 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
 
 void RequestDialog::fillFrom(const RequestRecord& request)
 {
+    if (const auto sent = std::ranges::find(request.events, u"send_back"_s, &RequestEvent::what);
+        sent != request.events.end()) {
+        auto* objection = new Label(u"%1: “%2”"_s.arg(sent->who, sent->note), Face::Second, QFont::DemiBold);
+        objection->setWordWrap(true);
+        body()->insertWidget(0, objection);
+    }
     m_firstReason = request.reasonCode;
     m_firstEvidenceKind = request.evidenceKind;
     m_firstAmount.clear();
