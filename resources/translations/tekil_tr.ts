@@ -2229,6 +2229,10 @@
         <source>added a note</source>
         <translation>not ekledi</translation>
     </message>
+    <message>
+        <source>This charge may belong to a payment. Accept or reject the suggested match first.</source>
+        <translation>Bu tahsilat bir ödemeye ait olabilir. Önce eşleştirme önerisini kabul edin veya reddedin.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -5269,6 +5273,10 @@
         <source>Returned withdrawals</source>
         <translation>Geri dönen para çekmeler</translation>
     </message>
+    <message>
+        <source>Debt</source>
+        <translation>Borç</translation>
+    </message>
 </context>
 <context>
     <name>EngineTables</name>
@@ -7571,6 +7579,10 @@
         <source>Critical</source>
         <translation>Kritik</translation>
     </message>
+    <message>
+        <source>Assignee</source>
+        <translation>Sorumlu</translation>
+    </message>
 </context>
 <context>
     <name>PaymentStatus</name>
@@ -8936,6 +8948,14 @@
     <message>
         <source>The line has not been applied yet.</source>
         <translation>Satır henüz uygulanmadı.</translation>
+    </message>
+    <message>
+        <source>Its amount has already been posted as a difference.</source>
+        <translation>Tutarı daha önce fark olarak muhasebeleştirildi.</translation>
+    </message>
+    <message>
+        <source>This charge probably is the payment of invoice %1, which is %2.</source>
+        <translation>Bu tahsilat büyük olasılıkla %1 faturasının ödemesi (durumu: %2).</translation>
     </message>
 </context>
 <context>
@@ -19594,6 +19614,10 @@
     <message>
         <source>The secrets of the earlier request were discarded.</source>
         <translation>Önceki talebin gizli bilgileri silindi.</translation>
+    </message>
+    <message>
+        <source>Enter the new secret, or change another field.</source>
+        <translation>Yeni gizli anahtarı girin veya başka bir alanı değiştirin.</translation>
     </message>
 </context>
 <context>

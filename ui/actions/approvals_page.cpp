@@ -89,6 +89,14 @@ ApprovalsPage::ApprovalsPage(Session* session)
         model()->startOver({filter(), {}});
         table()->setEmptyText(emptyText());
     });
+    // Approve must not stay beside a list that lacks its request.
+    connect(filterBar(), &FilterBar::chosen, this, [this, shown = QString()]() mutable {
+        if (std::exchange(shown, filter()) == filter())
+            return;
+        table()->clearSelection();
+        detail()->open({});
+    });
+    acts()->setVisible(whyNot(session->facts().role, u"operations"_s).isEmpty());
     connect(spec().source, &ListSource::received, this, &ApprovalsPage::takeCounts);
     connect(model(), &RecordModel::statusChanged, this, &ApprovalsPage::followRows);
     connect(detail(), &RequestDetail::decided, this, &ApprovalsPage::refreshRows);
@@ -160,7 +168,9 @@ void ApprovalsPage::tellNews(const QVector<RequestNews>& news)
         const RequestHead& head = one.request.head;
         m_newsSinceUs = std::max(m_newsSinceUs, one.atUs);
         const auto texts = [one] { return QStringList{newsSentence(one.request), stateSentence(one.request)}; };
-        if (!isVisible() || detail()->recordId() != head.id)
+        if (head.state == RequestState::Withdrawn)
+            Q_EMIT newsCame({head.id, {}, {}, {}, {}});
+        else if (!isVisible() || detail()->recordId() != head.id)
             Q_EMIT newsCame({head.id, bandOf(head.state), texts().at(0), texts().at(1), texts});
     }
     if (!news.isEmpty())
@@ -176,7 +186,7 @@ void ApprovalsPage::followRows()
     const QString opened = detail()->recordId();
     const bool isNewTab = !std::exchange(m_loaded, true);
     if (model()->rowOf(opened) < 0 && model()->rowCount() > 0 && (isNewTab || opened.isEmpty()))
-        table()->select(model()->recordId(0));
+        open(model()->recordId(0));
     else if (opened.isEmpty())
         detail()->showNothing(tr("No request selected."), tr("Create a request from a payment's details."));
     else if (table()->currentId() != opened)

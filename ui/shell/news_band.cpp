@@ -23,7 +23,8 @@ NewsBand::NewsBand(QWidget* parent) : MessageBand(Kind::Quiet, parent), m_show(a
 void NewsBand::add(const QString& pageId, const News& news)
 {
     m_items.removeIf([&](const Item& item) { return item.page == pageId && item.news.id == news.id; });
-    m_items << Item{pageId, news};
+    if (!news.sentence.isEmpty()) // else it only ends the earlier notice
+        m_items << Item{pageId, news};
     std::ranges::stable_partition(m_items, [](const Item& item) { return !isSuccess(item.news.kind); });
     if (isSuccess(news.kind))
         expiry()->start();

@@ -33,7 +33,9 @@ select r.request_id::text, r.kind, r.object_id, r.state, r.version, r.effect_has
 --@ where merchant
    and r.merchant = :merchant
 --@ where provider
-   and r.provider = :provider
+   and (:provider in (r.provider, r.about ->> 'provider') or r.about -> 'providers' @> to_jsonb(:provider::text)
+        or :provider = (select c.provider from console.reconciliation_case c
+                         where r.about -> 'caseKind' is not null and c.case_id = substring(r.object_id from '^[0-9]{1,18}$')::bigint))
 --@ where currency
    and r.currency = :currency
 --@ where amount_over

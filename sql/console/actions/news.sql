@@ -5,7 +5,7 @@ select r.request_id::text, r.kind, r.object_id, r.state, r.version, r.effect_has
        r.invoice_id, r.merchant, r.provider, r.account_id, r.collection_account_id, r.payment_minor, r.about::text, r.code, r.updated_us
   from console.action_request r
  where r.created_at > statement_timestamp() - interval '30 days' and r.updated_us > :since_us::bigint
-   and (r.is_mine and r.state in ('executed', 'failed', 'unknown', 'rejected', 'sent_back', 'stale', 'expired')
+   and (r.is_mine and r.state in ('executed', 'failed', 'unknown', 'rejected', 'withdrawn', 'stale', 'expired') or r.is_mine and r.is_returned
         or r.state in ('executed', 'failed', 'unknown')
            and exists (select from console.action_decision d where d.request_id = r.request_id and d.decided_by = session_user
                           and d.decision = 'approve'))

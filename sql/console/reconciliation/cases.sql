@@ -23,6 +23,8 @@ select c.case_id, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, 
    and c.is_pending and c.is_overdue
 --@ where mine
    and c.is_pending and d.is_mine
+--@ where assignee
+   and case :assignee::text when 'me' then d.is_mine when 'nobody' then d.taken_by is null else d.taken_by = :assignee end
 --@ where resolved
    and not c.is_pending
 --@ where alarm

@@ -8,6 +8,7 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_subject.h"
 #include "ui/records/actions/bulk_view.h"
+#include "ui/records/actions/effect_view.h"
 #include "ui/records/evidence/evidence_view.h"
 
 #include <QLineEdit>
@@ -79,6 +80,7 @@ private Q_SLOTS:
         page->detail()->editButton()->click();
         auto* form = openDialog<RequestDialog>();
         QVERIFY(!form->ownFields());
+        QVERIFY(textsUnder(form).contains(u"Not invoice 2"_s));
         submitWithout(form, ids.at(1), 3);
         QTRY_VERIFY(textsUnder(page->detail()).contains(u"finance1 sent back an earlier request\nNot invoice 2"_s));
         QCOMPARE(m_console->sql("select string_agg(invoice_id, ' ' order by invoice_id) from console.unknown_payment "
@@ -114,6 +116,20 @@ private Q_SLOTS:
         m_console->sql("insert into tekil.debt values (101, 60000)");
         QVERIFY(marksOf(*approvals(u"finance1"_s, request)->detail()->record())
                     .contains(Mark{true, u"Account 101 owes 600.00 TRY"_s}));
+    }
+
+    void aCreditIsShownAsRepayingTheDebtFirst()
+    {
+        const QJsonObject effect = jsonOf(
+            uR"({"currency":"TRY","exponent":2,"entries":[{"accountId":9,"amountMinor":123450,"currency":"TRY"}],
+            "balances":[{"accountId":9,"availableMinor":0,"reservedMinor":0,"owedMinor":60000}]})"_s);
+        RequestHead head;
+        head.kind = u"fund_account"_s;
+        head.amount = Amount{123'450, 2, u"TRY"_s};
+        QStringList rows;
+        for (const ChangeRow& row : viewOf(effect, head).changes)
+            rows << row.cells.join(u'>');
+        QVERIFY2(rows.join(u' ').endsWith(u"600.00>0.00 0.00>634.50"), qPrintable(rows.join(u' ')));
     }
 
     void theFormSaysWhenNobodyCanApprove()
@@ -159,6 +175,20 @@ private Q_SLOTS:
         const RequestDetail* detail = approvals(u"finance1"_s, pending())->detail();
         QTRY_COMPARE(detail->sentence(), u"Mark 2 of 3 operations as not executed by bank, 12.00 TRY in total."_s);
         QCOMPARE(detail->approveButton()->text(), u"Approve marking 2 of 3 operations as not executed"_s);
+    }
+
+    void aFilterNeverLeavesAHiddenRequestToApprove()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string first = seed.request("operations1", "reverse_payment", seed.payment("Completed", "1"), 100);
+        const std::string second = seed.request("operations1", "reverse_payment", seed.payment("Completed", "2"), 100);
+        ApprovalsPage* page = approvals(u"finance1"_s, first);
+        page->showFiltered(u"invoice:2"_s);
+        settle();
+        QCOMPARE(page->detail()->recordId(), qt(second));
+        page->showFiltered(u"invoice:3"_s);
+        settle();
+        QVERIFY(!page->detail()->approveButton()->isVisible());
     }
 
     void decisionButtonsKeepTheirPlaces()

@@ -10,6 +10,7 @@
 #include "ui/setup/setup_page.h"
 #include "ui/setup/setup_panel.h"
 #include "ui/shell/appearance.h"
+#include "ui/shell/news_band.h"
 #include "ui/widgets/tables/change_table.h"
 
 using namespace tekil;
@@ -106,6 +107,7 @@ private Q_SLOTS:
         m_console->sql(
             "set session authorization finance1; select console.decide_action(gen_random_uuid(), request_id, "
             "version, effect_hash, 'send_back', 'Which ticket?') from console.action_request");
+        QTRY_VERIFY(m_window->findChild<NewsBand*>()->isVisible());
         m_window->showPage(u"approvals"_s);
         m_window->page()->open(QString::fromStdString(request));
         settle();
@@ -119,6 +121,7 @@ private Q_SLOTS:
                                     "count(distinct (object_id, amount_minor, evidence)) from tekil.action_request"),
                      "withdrawn needed, pending ticket 7: 1");
         QTRY_VERIFY(textsUnder(m_window->page()).contains(u"Which ticket?"_s));
+        QTRY_VERIFY(m_window->findChild<NewsBand*>()->isHidden());
     }
 
     void aMerchantNeedsNoAccountAndAnothersNeedsAnOverride()

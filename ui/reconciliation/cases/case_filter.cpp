@@ -10,6 +10,7 @@
 namespace tekil::ui::reconciliation {
 
 using namespace Qt::Literals::StringLiterals;
+using payments::FilterTerms;
 
 namespace {
 
@@ -19,14 +20,14 @@ struct CaseFilter {
 
 } // namespace
 
-payments::FilterTerms caseTerms()
+FilterTerms caseTerms()
 {
     QVector<std::pair<QString, QString>> kinds;
     for (const QString& kind : cases::knownCases())
         kinds.append({kind, cases::caseWords(kind).name});
     std::ranges::sort(kinds, {}, &std::pair<QString, QString>::second);
     return {.fields = {u"type"_s, u"severity"_s, u"merchant"_s, u"provider"_s, u"currency"_s, u"amount"_s, u"created"_s,
-                       u"invoice"_s, u"id"_s},
+                       u"invoice"_s, u"id"_s, u"assignee"_s},
             .choices = {{FilterControl::Kind::Choice, u"type"_s, CaseFilter::tr("Case type"), kinds},
                         {FilterControl::Kind::Choice,
                          u"severity"_s,

@@ -51,6 +51,7 @@ QVector<FilterControl> controlsOf(const FilterTerms& terms)
         {Kind::Text, u"amount"_s, ControlText::tr("Amount"), {}, {u">="_s, u">"_s, u":"_s}},
         {Kind::Text, u"amount"_s, ControlText::tr("Maximum amount"), {}, {u"<="_s, u"<"_s}},
         {Kind::Text, u"invoice"_s, ControlText::tr("Invoice")},
+        {Kind::Text, u"assignee"_s, ControlText::tr("Assignee")},
         {Kind::Text, u"account"_s, ControlText::tr("Account")},
         {Kind::Text, u"reason"_s, ControlText::tr("Decline code")},
         {Kind::Choice, u"refunded"_s, ControlText::tr("Refunded"), yesOrNo},
