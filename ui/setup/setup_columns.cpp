@@ -63,9 +63,9 @@ QVector<QVariant> providerCells(const SetupEntry& entry)
 
 QVector<Column> accountColumns()
 {
-    return {column(u"accountId"_s, 112),
+    return {column(u"accountId"_s, 120),
             statusColumn(),
-            column(u"owner"_s, 150),
+            column(u"owner"_s, 140),
             column(u"accountKind"_s, 100),
             {u"available"_s, Texts::tr("Available"), ColumnKind::Money, 120},
             {u"currency"_s, {}, ColumnKind::Currency, 44}};
