@@ -1002,6 +1002,14 @@
         <source>%1 established at %2 that this withdrawal was not paid.</source>
         <translation>%1, bu para çekmenin ödenmediğini %2 tarihinde belirledi.</translation>
     </message>
+    <message>
+        <source>This charge may belong to an Unknown payment.</source>
+        <translation>Bu tahsilat belirsiz bir ödemeye ait olabilir.</translation>
+    </message>
+    <message>
+        <source>Accept or reject its match under Suggestions first.</source>
+        <translation>Önce Öneriler sekmesinde eşleştirmeyi kabul edin veya reddedin.</translation>
+    </message>
 </context>
 <context>
     <name>ActionKinds</name>

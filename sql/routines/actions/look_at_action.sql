@@ -25,6 +25,11 @@ begin
         look.effect := look.effect || jsonb_build_object('contraryEvidence', jsonb_path_query_array(suggested, '$[*].recordId'));
         look.facts := coalesce(look.facts, '{}') || jsonb_build_object('evidence', suggested);
         look.warnings := look.warnings || '["match_suggested"]';
+        -- An Unknown payment may still complete, which would post the same charge again.
+        if kind = 'book_difference' and suggested @> '[{"status":"Unknown"}]' then
+            look.code := 'contrary_evidence';
+            look.facts := look.facts || '{"isSuggested":true}';
+        end if;
     end if;
     look.effect_hash := encode(sha256(convert_to(jsonb_build_object('form', 'tekil-effect-1', 'kind', kind,
         'object', look.object_id, 'version', look.object_version, 'amount', look.amount_minor, 'currency', look.currency,

@@ -14,7 +14,7 @@ begin
     select * into c from tekil.reconciliation_case x where x.case_id = held.object_id::bigint;
     -- One snapshot for the postings and the approved entries, because balances and other cases are not locked yet.
     for booking in
-        select b.*, (select (tekil.preview_booking(held.object_id, null)).effect = held.effect) as is_approved,
+        select b.*, (select (tekil.preview_booking(held.object_id, null)).effect = held.effect - 'contraryEvidence') as is_approved,
                (select count(*) + 1 from tekil.case_booking x where x.provider_id = c.provider_id and x.movement = (b.m).movement)
                    + row_number() over (partition by (b.m).movement) - 1 as sequence
           from tekil.booking_effect(c) b order by (b.m).line_id nulls last

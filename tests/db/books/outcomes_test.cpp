@@ -136,6 +136,11 @@ private Q_SLOTS:
         const Ask ask{.kind = QTest::currentDataTag(),
                       .object = desk.sql("select case_id from tekil.settlement_proposal"),
                       .reasonCode = "investigated"};
+        if (ask.kind == "book_difference") {
+            QCOMPARE(desk.preview(desk.as("ops1"), ask)["code"_L1].toString(), u"contrary_evidence"_s);
+            desk.approved(askFor("resolve_not_charged", id));
+            QCOMPARE(desk.execute(), "executed"s);
+        }
         const QJsonObject seen = desk.preview(desk.as("ops1"), ask);
         desk.approved(ask);
         QCOMPARE(desk.execute(), "executed"s);
