@@ -370,6 +370,7 @@ void AlarmStrip::submit(const Act& act)
         const bool done = state.kind == ActState::Kind::Answered
                           && state.answer.value(u"outcome"_s).toString() == u"done"_s;
         m_said->setText(done || state.kind == ActState::Kind::Sending ? QString() : messageOf(state).sentence);
+        m_said->setMinimumWidth(m_said->text().isEmpty() ? 0 : px(200)); // a long alarm would leave it no room
         if (done)
             ask();
     });
