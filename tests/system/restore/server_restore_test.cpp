@@ -272,11 +272,13 @@ private Q_SLOTS:
         QFETCH(bool, hasSecondStandby);
         QFETCH(int, status);
         ServerCopy primary = copy(Method::Snapshot);
-        const ServerCopy standby(primary.host(), m_site->database().name(), Method::Standby);
         const auto configure = [](const ServerCopy& server, const std::string& setting) {
             server.sql("alter system set " + setting);
             server.sql("select pg_reload_conf()");
         };
+        // The checkpoint of a second base backup must not remove WAL that the first standby has yet to read.
+        configure(primary, "wal_keep_size = '128MB'");
+        const ServerCopy standby(primary.host(), m_site->database().name(), Method::Standby);
         configure(standby, "primary_conninfo = 'user=postgres host=" + primary.host() + "'");
         configure(primary, isSynchronous ? "synchronous_standby_names = '*'" : "synchronous_standby_names = ''");
         QTRY_COMPARE_WITH_TIMEOUT(primary.sql("select sync_state from pg_stat_replication"),
