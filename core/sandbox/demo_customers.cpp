@@ -35,8 +35,8 @@ bool hasSalary(std::size_t index)
 std::int64_t typicalMinorOf(std::string_view currency)
 {
     if (currency == "TRY")
-        return 250'000;
-    return currency == "KWD" ? 60'000 : 25'000;
+        return 75'000;
+    return currency == "KWD" ? 18'000 : 7'500;
 }
 
 Result<void> openAccounts(db::Connection& owner)
@@ -47,7 +47,7 @@ Result<void> openAccounts(db::Connection& owner)
         names.push_back(std::string(kGivenNames.at(i % kGivenNames.size())) + " "
                         + kFamilyNames.at(i % kFamilyNames.size()));
         currencies.push_back(currencyOf(i));
-        const auto payments = static_cast<std::int64_t>(45 + i * 37 % 131);
+        const auto payments = static_cast<std::int64_t>(40 + i * 37 % 26);
         const std::int64_t typical = typicalMinorOf(currencies.back());
         balances.push_back(hasSalary(i) ? payments * typical : typical / 50);
     }

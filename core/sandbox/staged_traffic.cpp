@@ -86,7 +86,7 @@ Result<void> StagedTraffic::leaveExpiringHold()
 
 Result<void> StagedTraffic::playRound()
 {
-    const std::int64_t lira = 12 + 7 * ++m_round % 40;
+    const std::int64_t lira = 5 + 7 * ++m_round % 15;
     if (const auto page = startPayment(true, lira))
         m_world.banks.at(kModernBank)->actAsCustomer(*page, CustomerAction::Approve);
     startPayment(true, lira + 5);

@@ -92,7 +92,7 @@ Traffic::Payment Traffic::makePayment(const DemoMerchant& merchant)
 {
     const DemoCustomer& from = m_world.customers[static_cast<std::size_t>(below(std::ssize(m_world.customers)))];
     // Live payments are far more frequent than the seeded ones, so they are smaller, and the daily volumes compare.
-    const std::int64_t minor = from.typicalMinor / 1'000 * (15 + below(80)) * (20 + below(80)) / 3'200 * 10;
+    const std::int64_t minor = from.typicalMinor / 100 * (15 + below(80)) * (20 + below(80)) / 3'200;
     const std::string number = std::to_string(m_nextInvoice++);
     const std::string invoice = below(3) == 0 ? "FTR-2026-" + number : number;
     Payment payment;

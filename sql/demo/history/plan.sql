@@ -47,7 +47,7 @@ insert into plan (number, operation_id, at, merchant_id, provider_id, account_id
 select n.number, (lpad(to_hex((extract(epoch from n.at) * 1000)::bigint), 12, '0') || '7'
                   || substr(replace(gen_random_uuid()::text, '-', ''), 14))::uuid,
        n.at, m.merchant_id, m.default_provider_id, c.account_id, c.customer_id, c.currency,
-       c.typical_minor / case when n.tag is null then 10 else 100 end
+       c.typical_minor / case when n.tag is null then 10 else 30 end
            * (h.a % 100 + case when n.tag is null then 5 else 40 end) * (h.b % 100 + case when n.tag is null then 10 else 40 end) / 3200 * 10,
        case when h.a % 3 = 0 then 'FTR-' || to_char(n.at, 'YYYY-') else '' end || 100000 + n.number, n.outcome, n.tag,
        case when n.outcome in ('lost', 'unsent') then 700 when n.merchant = 'kargo' and h.b % 23 = 0 then 1400
