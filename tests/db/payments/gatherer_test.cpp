@@ -111,6 +111,8 @@ void GathererTest::whatGathersWhileABatchRunsIsTheNextBatch()
     for (const Order& order : orders(60, "rest"))
         rest.push_back(desk.till->submit(order));
     QVERIFY(desk.becomes("select count(*) from tekil.key_history where kind = 'claimed'", "61"));
+    // Claims commit before they are queued for accept. The claim worker responds to this one only after that.
+    QCOMPARE(desk.till->pay({.invoice = "first", .amountMinor = 7}).kind, Kind::Mismatch);
     held.letGo();
     QCOMPARE(first.get().status, 201);
     for (auto& one : rest)
