@@ -3,12 +3,14 @@
 create or replace function tekil.payment_body(operation_id uuid, status text, invoice_id text, invoice_is_number boolean,
     amount_minor bigint, currency text, provider_reference text, decline_code text, failure_code text,
     created_at timestamptz, completed_at timestamptz, metadata text) returns text
-    language sql stable parallel safe
+    language plpgsql stable parallel safe
     set search_path = pg_catalog
 as $$
-    select tekil.payment_json(operation_id, status, invoice_id, invoice_is_number, amount_minor, currency,
-        (select c.exponent from tekil.currency c where c.code = currency), provider_reference, decline_code,
-        failure_code, created_at, completed_at, metadata)
+begin
+    return (select tekil.payment_json(operation_id, status, invoice_id, invoice_is_number, amount_minor, currency,
+                (select c.exponent from tekil.currency c where c.code = currency), provider_reference, decline_code,
+                failure_code, created_at, completed_at, metadata));
+end
 $$;
 revoke all on function tekil.payment_body from public;
 grant execute on function tekil.payment_body to tekil_engine;

@@ -1,0 +1,1 @@
+-- Only routines change: one posting routine, one accept and one finish serve every kind of operation.
