@@ -12,9 +12,9 @@ begin
     select * into found from tekil.reconciliation_case c where c.case_id = held.object_id::bigint;
     perform tekil.system_account(e.facts ->> 'purpose', e.currency, case e.facts ->> 'purpose' when 'clearing' then found.provider_id end)
        from tekil.write_off_effect(found.case_id) e;
-    perform tekil.post_effects(array(
+    perform tekil.post(array[row (md5('write-off ' || found.case_id)::uuid, 'write_off', null, null)::tekil.transaction_row], array(
         select row (e.operation_id, e.part, e.line, e.account_id, e.amount_minor, e.currency, null)::tekil.effect_row
-          from tekil.write_off_effect(found.case_id) e), 'write_off', posted_by, moment);
+          from tekil.write_off_effect(found.case_id) e), posted_by, moment);
     perform tekil.change_debt((found.facts ->> 'accountId')::bigint, 'written_off', -held.amount_minor,
                               md5('write-off ' || found.case_id)::uuid, null) where found.kind = 'debt';
     update tekil.payout p set written_off_minor = s.awaited_minor

@@ -1,4 +1,4 @@
--- needs: ledger/posting_time ledger/lock_for_posting ledger/move_accounts ledger/system_account
+-- needs: posting/post ledger/system_account
 -- Posts one transaction per id: debit the system account of `purpose`, credit the provider's clearing account. A negative
 -- amount posts the reverse.
 create or replace function tekil.post_clearing(kind text, purpose text, provider_id bigint, ids uuid[], payment_ids uuid[],
@@ -9,8 +9,6 @@ as $$
 #variable_conflict use_variable
 declare
     effects tekil.effect_row[];
-    apart bigint[];
-    moment timestamptz;
 begin
     with accounts as materialized (
         select c.currency, tekil.system_account(purpose, c.currency, null) as debited,
@@ -23,13 +21,8 @@ begin
     -- A dispute holds the clearing account before it posts a fee, so that account comes first here too.
     perform from tekil.account a where a.purpose = 'clearing' and a.account_id in (select e.account_id from unnest(effects) e)
       order by a.account_id for no key update;
-    apart := tekil.lock_for_posting(effects);
-    moment := tekil.posting_time(clock_timestamp());
-    perform tekil.move_accounts(effects, apart, moment);
-    insert into tekil.ledger_transaction (transaction_id, kind, operation_id, posted_by, posted_at)
-    select i.id, kind, i.payment_id, posted_by, moment from unnest(ids, payment_ids) i (id, payment_id);
-    insert into tekil.ledger_entry (transaction_id, line, account_id, amount_minor, currency, posted_at)
-    select e.operation_id, e.line, e.account_id, e.amount_minor, e.currency, moment from unnest(effects) e;
+    perform tekil.post(array(select row (i.id, kind, i.payment_id, null)::tekil.transaction_row from unnest(ids, payment_ids) i (id, payment_id)),
+                       effects, posted_by, clock_timestamp());
 end
 $$;
 revoke all on function tekil.post_clearing(text, text, bigint, uuid[], uuid[], bigint[], text[], text) from public;

@@ -1,4 +1,4 @@
--- needs: compact/capture_json compact/store_responses payments/payment_json ledger/charge_posting ledger/posting_time ledger/apply_effects
+-- needs: compact/capture_json compact/store_responses payments/payment_json ledger/charge_posting ledger/apply_effects
 -- The finish of ordinary charges, whose first attempt the provider has captured in its response to the engine that accepted them.
 -- They stay compact. Returns those that it has completed; tekil.finish_operations takes the others, and gives the same result for
 -- these. Unless `announce` is set, only a merchant with a webhook gets a message.
@@ -12,11 +12,11 @@ as $$
 #variable_conflict use_column
 declare
     moment constant timestamptz := clock_timestamp();
-    posted constant timestamptz := tekil.posting_time(moment);
     completed bigint[];
     bodies text[];
     to_store bigint[];
     to_announce uuid[];
+    transactions tekil.transaction_row[];
     effects tekil.effect_row[];
 begin
     with held as (
@@ -46,20 +46,13 @@ begin
                lease_epoch = 2, payment_method = null, buyer = null, metadata = null, claim_event = null, claimed_by = null
           from paid p where (r.operation_id, r.merchant_id, r.idempotency_key) = (p.operation_id, p.merchant_id, p.idempotency_key)),
     referenced as (
-        insert into tekil.compact_reference (operation_id, provider_reference) select p.operation_id, p.provider_reference from paid p),
-    effect as (
-        select p.operation_id, e.part, e.line, e.account_id, e.amount_minor, p.currency, e.reservation_status
-          from paid p, tekil.charge_posting(p.source, p.account_id, p.collection_account_id, p.amount_minor, p.amount_minor, p.currency) e),
-    transactions as (
-        insert into tekil.ledger_transaction (transaction_id, kind, operation_id, posted_by, posted_at)
-        select p.operation_id, 'charge', p.operation_id, (select 'engine ' || instance), posted from paid p),
-    entries as (
-        insert into tekil.ledger_entry (transaction_id, line, account_id, amount_minor, currency, posted_at)
-        select e.operation_id, e.line, e.account_id, e.amount_minor, e.currency, posted from effect e where e.part = 'entry')
+        insert into tekil.compact_reference (operation_id, provider_reference) select p.operation_id, p.provider_reference from paid p)
     select array_agg(p.arrival), array_agg(p.body), array_agg(p.arrival) filter (where p.end_event is null),
            array_agg(p.operation_id) filter (where announce or (select true from tekil.webhook_endpoint w where w.merchant_id = p.merchant_id)),
-           array(select row (e.*)::tekil.effect_row from effect e)
-      into completed, bodies, to_store, to_announce, effects
+           array_agg(row (p.operation_id, 'charge', p.operation_id, null)::tekil.transaction_row),
+           array(select row (x.operation_id, e.part, e.line, e.account_id, e.amount_minor, x.currency, null)::tekil.effect_row
+                   from paid x, tekil.charge_posting(x.source, x.account_id, x.collection_account_id, x.amount_minor, x.amount_minor, x.currency) e)
+      into completed, bodies, to_store, to_announce, transactions, effects
       from paid p;
     if completed is null then
         return;
@@ -71,7 +64,7 @@ begin
         insert into tekil.outbox_message (operation_id, sequence, kind, next_at, created_at)
         select a.operation_id, 2, 'PaymentCompleted', moment, moment from unnest(to_announce) as a (operation_id);
     end if;
-    perform tekil.apply_effects(effects, posted);
+    perform tekil.post(transactions, effects, 'engine ' || instance, moment);
 
     return query
     with counted as (

@@ -1,4 +1,4 @@
--- needs: ledger/move_plain_accounts ledger/lock_for_posting ledger/move_accounts
+-- needs: posting/move_plain_accounts posting/lock_for_posting posting/move_accounts
 -- Locks and moves the accounts of effects whose entries are posted.
 create or replace function tekil.apply_effects(effects tekil.effect_row[], posted_at timestamptz) returns void
     language plpgsql

@@ -1,4 +1,4 @@
--- The shape that every effect function returns and tekil.post_effects takes.
+-- The shape that every effect function returns and tekil.post takes.
 do $$
 begin
     if to_regtype('tekil.effect_row') is null then

@@ -1,4 +1,4 @@
--- needs: ledger/posting_time ledger/effect_row ledger/apply_effects
+-- needs: posting/posting_time ledger/effect_row ledger/apply_effects
 -- Writes what effect functions returned: reservations end, accounts move by netted deltas, entries are posted.
 -- The caller holds the records and payments, which guard their reservations. Accounts are locked here, in their order.
 -- No condition is one that a partial index has: such an index looks small, and read whole a row it is not.

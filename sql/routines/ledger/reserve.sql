@@ -1,4 +1,4 @@
--- needs: ledger/draw_from_shards ledger/fold_account
+-- needs: posting/draw_from_shards ledger/fold_account
 -- Takes an amount from an account's locked balance, whatever its posting mode: for a reservation where operation_id names
 -- one (the caller writes it), else for a debit that the caller posts. False: closed, or too little; nothing has moved then.
 create or replace function tekil.reserve(account bigint, operation_id uuid, amount_minor bigint) returns boolean

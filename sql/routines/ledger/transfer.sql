@@ -27,17 +27,7 @@ begin
     elsif 'closed' in (giver.status, taker.status) then
         return 'closed';
     end if;
-    if giver.may_overdraw then
-        told := tekil.post_transfer(transaction_id, kind, source, target, amount_minor, posted_by);
-    else
-        begin
-            told := tekil.post_transfer(transaction_id, kind, source, target, amount_minor, posted_by);
-            if told = 'insufficient' then
-                raise exception using errcode = 'TK002', message = 'too little'; -- takes the transaction back
-            end if;
-        exception when sqlstate 'TK002' then null;
-        end;
-    end if;
+    told := tekil.post_transfer(transaction_id, kind, source, target, amount_minor, posted_by);
     if told <> 'done' then
         return told;
     end if;

@@ -1,4 +1,4 @@
--- needs: payments/refuse_duplicates ledger/move_plain_accounts payments/fold_balances payments/write_acceptance payments/write_declines operations/stored_acceptance payments/utc_text
+-- needs: payments/refuse_duplicates posting/move_plain_accounts payments/fold_balances payments/write_acceptance payments/write_declines operations/stored_acceptance payments/utc_text
 -- Accepts claimed operations of one batch, in arrival order: the business identity is taken, the payer's money is
 -- reserved over the locked balance, and the payment exists. Locks: records, identities, accounts, each in key order.
 -- Outcomes: accepted | declined (with the stored answer) | duplicate (claim deleted) | lost (lease) | again (later).

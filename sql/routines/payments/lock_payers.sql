@@ -1,4 +1,4 @@
--- needs: payments/accept_row ledger/draw_from_shards ledger/fold_account
+-- needs: payments/accept_row posting/draw_from_shards ledger/fold_account
 -- Locks the payers of a batch in order, as their posting modes want it. Append-only ones fold what they were credited;
 -- sharded ones are drawn from here, in arrival order: the operations whose money was found on shards.
 create or replace function tekil.lock_payers(claims tekil.accept_row[]) returns uuid[]

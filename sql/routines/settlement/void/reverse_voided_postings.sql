@@ -1,4 +1,4 @@
--- needs: ledger/posting_time settlement/void/voided_bookings debts/post_or_owe ledger/lock_for_posting ledger/move_accounts
+-- needs: settlement/void/voided_bookings debts/post_or_owe posting/post
 -- Reverses the postings and bookings of a void's plan. The postings move only system accounts, so their sums are posted.
 create or replace function tekil.reverse_voided_postings(plan tekil.void_plan, request uuid, posted_by text) returns void
     language plpgsql
@@ -13,19 +13,14 @@ declare
           from unnest(plan.postings) t (transaction_id) join tekil.ledger_entry e using (transaction_id)
          group by e.currency, e.account_id having sum(e.amount_minor) <> 0);
     booking tekil.case_booking;
-    moment timestamptz;
     id uuid;
 begin
     insert into tekil.voided_posting select t, request from unnest(plan.postings) t;
     if cardinality(effects) > 0 then
         perform from tekil.account a where a.purpose = 'clearing' and a.account_id in (select e.account_id from unnest(effects) e)
           order by a.account_id for no key update; -- first, as in tekil.post_clearing
-        perform tekil.move_accounts(effects, tekil.lock_for_posting(effects), clock_timestamp());
-        moment := tekil.posting_time(clock_timestamp());
-        insert into tekil.ledger_transaction (transaction_id, kind, description, posted_by, posted_at)
-        select distinct e.operation_id, 'void', 'file ' || plan.file_id, posted_by, moment from unnest(effects) e;
-        insert into tekil.ledger_entry (transaction_id, line, account_id, amount_minor, currency, posted_at)
-        select e.operation_id, e.line, e.account_id, e.amount_minor, e.currency, moment from unnest(effects) e;
+        perform tekil.post(array(select distinct row (e.operation_id, 'void', null, 'file ' || plan.file_id)::tekil.transaction_row
+                                   from unnest(effects) e), effects, posted_by, clock_timestamp());
     end if;
     for booking in select * from tekil.voided_bookings(plan) loop
         id := gen_random_uuid();

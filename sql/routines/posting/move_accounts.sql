@@ -1,4 +1,4 @@
--- needs: ledger/effect_row ledger/move_shards
+-- needs: ledger/effect_row posting/move_shards
 -- Moves accounts by the netted deltas of effects, each as its posting mode wants it; `apart` is what tekil.lock_for_posting
 -- told, and the caller holds its locks. What becomes available pays the account's debt at once, unless `collects` is false.
 create or replace function tekil.move_accounts(effects tekil.effect_row[], apart bigint[], moment timestamptz,

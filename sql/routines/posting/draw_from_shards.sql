@@ -1,4 +1,4 @@
--- needs: ledger/write_legs
+-- needs: posting/write_legs
 -- Draws amounts from a sharded account in their order, and tells which of them fit: from this connection's own shard where
 -- that has them all, else across all shards, locked in order; only their locked sum refuses. As reservations (with the
 -- operations' ids) the legs are kept, so that each returns to where it came from; without ids the money leaves.

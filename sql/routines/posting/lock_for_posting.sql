@@ -1,4 +1,4 @@
--- needs: ledger/posted_apart
+-- needs: posting/posted_apart
 -- Locks the accounts of these effects in order, as their posting modes want it, and tells which of them move elsewhere than
 -- in their own row. What was decided before the locks and no longer holds under them (a switched mode, a closed account
 -- that is credited) fails as a serialization failure: the batch is made again from what stands now.

@@ -1,7 +1,7 @@
 -- needs: ledger/effect_row
 -- The usual case of reserving or posting. Locks the accounts in order and moves each by its netted deltas, provided that all are
--- open and plain and none would be overdrawn. Otherwise it moves none and returns false. A negative reservation reserves money.
--- With `collects`, what becomes available pays the account's debt at once.
+-- open and plain and cover their debits without these credits. Otherwise it moves none and returns false.
+-- A negative reservation reserves money. With `collects`, what becomes available pays the account's debt at once.
 create or replace function tekil.move_plain_accounts(effects tekil.effect_row[], collects boolean) returns boolean
     language plpgsql
     set search_path = pg_catalog
@@ -16,10 +16,11 @@ declare
 begin
     -- The scan is that of tekil.account_row. It skips the accounts that tekil.lock_for_posting locks in another mode.
     select array_agg(l.row_id), array_agg(d.account_id), array_agg(l.available), array_agg(l.reserved),
-           bool_and((l.is_plain and (l.available >= 0 or l.may_overdraw)) is true)
+           bool_and((l.is_plain and (l.available >= d.credited or l.may_overdraw)) is true)
       into row_ids, account_ids, available, reserved, is_usual
       from (select e.account_id, sum(case e.part when 'entry' then e.amount_minor else 0 end)::bigint as posted,
                    sum(case e.part when 'reservation' then e.amount_minor else 0 end)::bigint as freed,
+                   sum(case when e.part = 'entry' and e.amount_minor > 0 then e.amount_minor else 0 end) as credited,
                    bool_and(e.part = 'entry' and e.amount_minor > 0) as credited_only
               from unnest(effects) e group by e.account_id order by e.account_id) d
       left join lateral (
