@@ -3157,6 +3157,24 @@ CREATE TYPE attempt_row AS (
     reference text
 );
 
+CREATE TYPE change_row AS (
+    subject text,
+    id uuid,
+    owner_id uuid,
+    was text,
+    becomes text,
+    version bigint,
+    cause text,
+    reference text,
+    sequence integer,
+    message text,
+    body text,
+    merchant_id bigint,
+    owner_key text,
+    own_key text,
+    facts jsonb
+);
+
 CREATE TYPE claim_row AS (
     merchant_id bigint,
     idempotency_key text,
@@ -3285,6 +3303,21 @@ CREATE TYPE payout_fit AS (
     is_sure boolean
 );
 
+CREATE TYPE request_row AS (
+    operation_id uuid,
+    kind text,
+    payment_id uuid,
+    merchant_key text,
+    requested_by text,
+    account_id bigint,
+    amount_minor bigint,
+    currency text,
+    description text,
+    metadata text,
+    refusal text,
+    first_id uuid
+);
+
 CREATE TYPE settlement_count AS (
     what text,
     name text,
@@ -3304,6 +3337,30 @@ CREATE TYPE settlement_verdict AS (
     amount_minor bigint,
     currency text,
     facts jsonb
+);
+
+CREATE TYPE stage_move AS (
+    payment_id uuid,
+    cause text,
+    reaches text,
+    reference text,
+    charged_minor bigint,
+    decline_code text,
+    failure_code text,
+    until timestamp with time zone,
+    warn_at timestamp with time zone,
+    redirect_url text,
+    saved_method text,
+    doubt text,
+    is_explained boolean
+);
+
+CREATE TYPE transaction_row AS (
+    transaction_id uuid,
+    kind text,
+    payment_id uuid,
+    description text,
+    posted_by text
 );
 
 CREATE TYPE void_plan AS (

@@ -21,7 +21,7 @@ begin
     values (shop.merchant_id, 'shop-' || invoice, id, 1, sha256(uuid_send(id)), 'Processing', cards.provider_id, customer, 'sale', invoice,
         false, amount_minor, 'TRY', engine, clock_timestamp() + interval '30 seconds', 1, clock_timestamp(),
         clock_timestamp() + shop.key_retention, nextval('tekil.key_event_event_id_seq'), engine, '{"token":"tok_demo"}', wallet);
-    perform tekil.accept_payments(array[id], '{1}', engine, false, array[tekil.charge_json(id, invoice, amount_minor, 'TRY', 2::smallint)],
+    perform tekil.accept_claims(true, array[id], '{1}', engine, false, array[tekil.charge_json(id, invoice, amount_minor, 'TRY', 2::smallint)],
         array[cards.version], '30 seconds', '0.5 seconds');
     perform tekil.finish_operations(array[id], '{1}', '{1}', '{captured}', array[reference], '{null}', '{201}', '{null}', engine, '{f}', '{0}', '{f}');
     perform tekil.transfer(gen_random_uuid(), 'transfer', wallet, a.account_id, amount_minor * 4 / 5, 'demo')

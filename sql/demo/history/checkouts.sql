@@ -15,7 +15,7 @@ begin
            '{"returnUrl":"https://shop.example/orders","isManual":false,"saveMethod":false}'
       from tekil.merchant m, (select * from plan x where x.tag is not null order by hashtext(x.tag || invoice) limit 1) p
      where m.name = 'bilet';
-    perform tekil.accept_operations('checkout', array[id], '{1}', engine);
+    perform tekil.accept_claims(false, array[id], '{1}', engine);
     perform tekil.open_attempts(array[id], '{1}', array[tekil.charge_json(id, invoice, amount_minor, 'TRY', 2::smallint)], engine,
         '30 seconds', '0.5 seconds');
     perform tekil.finish_operations(array[id], '{1}', '{1}', '{awaiting}', array['PAGE-' || invoice], '{null}', '{201}', '{null}', engine,

@@ -7,7 +7,7 @@ with batch as (
      where p.number between $1::int and $2::int),
 accepted as materialized (
     select a.operation_id, clock_timestamp() as at
-      from batch b, tekil.accept_payments(b.ids, b.epochs, $3::uuid, false, b.bodies, b.versions, '30 seconds', '0.5 seconds') a
+      from batch b, tekil.accept_claims(true, b.ids, b.epochs, $3::uuid, false, b.bodies, b.versions, '30 seconds', '0.5 seconds') a
      where a.send_before is not null),
 sent as (update plan p set sent_at = a.at from accepted a where a.operation_id = p.operation_id returning p.*)
 select s.operation_id, v.name, s.invoice_id, s.amount_minor, s.currency, s.outcome, coalesce(s.tag, ''),

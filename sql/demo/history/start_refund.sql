@@ -7,4 +7,4 @@ select count(*)
            sha256(uuid_send(r.operation_id)), r.collection_account_id, r.provider_id, null, r.payment_type, r.invoice_id,
            r.invoice_is_number, r.amount_minor / (1 + r.number % 3 / 2), r.currency, 'Returned goods', null, null,
            null, null, null, null)::tekil.claim_row], $1::uuid, '30 seconds') c,
-       tekil.accept_operations('refund', array[c.operation_id], '{1}', $1::uuid)
+       tekil.accept_claims(false, array[c.operation_id], '{1}', $1::uuid)

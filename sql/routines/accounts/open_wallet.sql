@@ -1,4 +1,4 @@
--- needs: accounts/account_json operations/claim_at_once operations/close_operations operations/decided_row operations/key_response storage/key_record
+-- needs: accounts/account_json operations/repeat_of operations/close_operations operations/decided_row operations/key_response storage/key_record
 -- Opens a wallet for a merchant and stores the response under its idempotency key, in one transaction. It runs as the owner,
 -- because an engine may grant no other account. Outcomes: opened | replay | mismatch | expired | key_refused,
 -- whose body is the reason. A key's history outlives its record, so it never opens a second wallet.
@@ -9,6 +9,7 @@ create or replace function tekil.open_wallet(merchant bigint, key text, id uuid,
 as $$
 declare
     moment constant timestamptz := clock_timestamp();
+    claim tekil.claim_row;
     known record;
 begin
     select a.account_id, case when (a.currency, a.owner_name) is not distinct from (wanted_currency, customer) then 'expired'
@@ -21,9 +22,10 @@ begin
     if found then
         return;
     end if;
-    known := tekil.claim_at_once(row (merchant, key, id, 'account', null, version, hash, null, null, null, null, null, false, null,
-                                      wanted_currency, null, null, null, null, null, null, null)::tekil.claim_row, instance);
-    if known.outcome is not null then
+    claim := row (merchant, key, id, 'account', null, version, hash, null, null, null, null, null, false, null,
+                                      wanted_currency, null, null, null, null, null, null, null);
+    if not exists (select from tekil.claim_keys(array[claim], instance, '0')) then
+        known := tekil.repeat_of(claim);
         outcome := case known.outcome when 'done' then 'opened' else known.outcome end;
         body := known.body;
         wallet := (select r.account_id from tekil.key_record(merchant, key) r);

@@ -1,4 +1,4 @@
--- needs: people/uuid_of actions/effect_json ledger/charge_effect stages/step_refusal
+-- needs: people/uuid_of actions/effect_json ledger/charge_posting stages/step_refusal
 -- The effect of a capture or a cancellation, once the provider confirms it. A null amount means the payment's own.
 create or replace function tekil.preview_step(object_id text, step_kind text, amount_minor bigint) returns tekil.action_look
     language plpgsql stable
@@ -32,11 +32,11 @@ begin
     captured := case step_kind when 'capture' then look.amount_minor else 0 end;
     released := case paid.stage when 'Authorized' then paid.amount_minor - captured else 0 end;
     look.effect := tekil.effect_json(array(
-            select row (e.operation_id, e.part, e.line, e.account_id,
-                        case e.part when 'entry' then sign(e.amount_minor::numeric) * captured else e.amount_minor end, e.currency,
+            select row (paid.operation_id, e.part, e.line, e.account_id, e.amount_minor, paid.currency,
                         case when e.part = 'entry' then null when captured > 0 then 'Finalized' else 'Released' end,
                         case e.part when 'reservation' then jsonb_build_object('releasedMinor', released) end)::tekil.effect_preview
-              from tekil.charge_effect(array[paid.operation_id]) e where e.part = 'reservation' or captured > 0
+              from tekil.charge_posting(paid.source, paid.account_id, paid.collection_account_id, paid.amount_minor, captured, paid.currency) e
+             where e.part = 'reservation' or captured > 0
             union all
             select row (paid.operation_id, 'provider_call', null, null, look.amount_minor, paid.currency, null,
                         jsonb_build_object('call', step_kind, 'provider', v.name))::tekil.effect_preview

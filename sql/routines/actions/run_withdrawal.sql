@@ -1,4 +1,4 @@
--- needs: actions/action_run withdrawals/end_approval withdrawals/end_unknown_withdrawal
+-- needs: actions/action_run withdrawals/end_approval operations/end_unknown
 -- Hands an approved withdrawal to the engines, and the request follows it to its end; or resolves an Unknown one, once no
 -- request can still reach the provider.
 create or replace function tekil.run_withdrawal(held tekil.action_request, posted_by text) returns tekil.action_run
@@ -12,7 +12,8 @@ begin
         perform tekil.end_approval(held.request_id, 'approved', false);
         return row ('executing', null, '{}')::tekil.action_run;
     end if;
-    outcome := tekil.end_unknown_withdrawal(held.object_id::uuid, held.kind = 'resolve_paid', 'request ' || held.request_id, posted_by);
+    outcome := tekil.end_unknown('withdrawal', held.object_id::uuid, case held.kind when 'resolve_paid' then 'paid' else 'not_paid' end,
+                                 'request ' || held.request_id, posted_by, clock_timestamp());
     return row (case outcome when 'done' then 'executed' when 'not_unknown' then 'stale' end,
                 case outcome when 'not_unknown' then 'object_state' when 'send_under_way' then outcome end, '{}')::tekil.action_run;
 end

@@ -1,4 +1,4 @@
--- needs: actions/action_run ledger/write_off_effect ledger/system_account ledger/post_effects settlement/payouts/payout_standing debts/change_debt
+-- needs: actions/action_run ledger/write_off_effect ledger/system_account posting/post settlement/payouts/payout_standing debts/change_debt
 -- Posts what will not come as a loss, or takes a loss back that was none, and ends its case. What has not arrived is looked for further
 -- on: what comes yet is more than is expected then.
 create or replace function tekil.run_write_off(held tekil.action_request, posted_by text) returns tekil.action_run
@@ -12,9 +12,9 @@ begin
     select * into found from tekil.reconciliation_case c where c.case_id = held.object_id::bigint;
     perform tekil.system_account(e.facts ->> 'purpose', e.currency, case e.facts ->> 'purpose' when 'clearing' then found.provider_id end)
        from tekil.write_off_effect(found.case_id) e;
-    perform tekil.post(array[row (md5('write-off ' || found.case_id)::uuid, 'write_off', null, null)::tekil.transaction_row], array(
+    perform tekil.post(array[row (md5('write-off ' || found.case_id)::uuid, 'write_off', null, null, posted_by)::tekil.transaction_row], array(
         select row (e.operation_id, e.part, e.line, e.account_id, e.amount_minor, e.currency, null)::tekil.effect_row
-          from tekil.write_off_effect(found.case_id) e), posted_by, moment);
+          from tekil.write_off_effect(found.case_id) e), moment);
     perform tekil.change_debt((found.facts ->> 'accountId')::bigint, 'written_off', -held.amount_minor,
                               md5('write-off ' || found.case_id)::uuid, null) where found.kind = 'debt';
     update tekil.payout p set written_off_minor = s.awaited_minor

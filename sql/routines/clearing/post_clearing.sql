@@ -21,8 +21,8 @@ begin
     -- A dispute holds the clearing account before it posts a fee, so that account comes first here too.
     perform from tekil.account a where a.purpose = 'clearing' and a.account_id in (select e.account_id from unnest(effects) e)
       order by a.account_id for no key update;
-    perform tekil.post(array(select row (i.id, kind, i.payment_id, null)::tekil.transaction_row from unnest(ids, payment_ids) i (id, payment_id)),
-                       effects, posted_by, clock_timestamp());
+    perform tekil.post(array(select row (i.id, kind, i.payment_id, null, posted_by)::tekil.transaction_row from unnest(ids, payment_ids) i (id, payment_id)),
+                       effects, clock_timestamp());
 end
 $$;
 revoke all on function tekil.post_clearing(text, text, bigint, uuid[], uuid[], bigint[], text[], text) from public;

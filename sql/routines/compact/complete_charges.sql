@@ -1,4 +1,4 @@
--- needs: compact/capture_json compact/store_responses payments/payment_json ledger/charge_posting ledger/apply_effects
+-- needs: compact/capture_json compact/store_responses payments/payment_json ledger/charge_posting posting/post
 -- The finish of ordinary charges, whose first attempt the provider has captured in its response to the engine that accepted them.
 -- They stay compact. Returns those that it has completed; tekil.finish_operations takes the others, and gives the same result for
 -- these. Unless `announce` is set, only a merchant with a webhook gets a message.
@@ -49,7 +49,7 @@ begin
         insert into tekil.compact_reference (operation_id, provider_reference) select p.operation_id, p.provider_reference from paid p)
     select array_agg(p.arrival), array_agg(p.body), array_agg(p.arrival) filter (where p.end_event is null),
            array_agg(p.operation_id) filter (where announce or (select true from tekil.webhook_endpoint w where w.merchant_id = p.merchant_id)),
-           array_agg(row (p.operation_id, 'charge', p.operation_id, null)::tekil.transaction_row),
+           array_agg(row (p.operation_id, 'charge', p.operation_id, null, (select 'engine ' || instance))::tekil.transaction_row),
            array(select row (x.operation_id, e.part, e.line, e.account_id, e.amount_minor, x.currency, null)::tekil.effect_row
                    from paid x, tekil.charge_posting(x.source, x.account_id, x.collection_account_id, x.amount_minor, x.amount_minor, x.currency) e)
       into completed, bodies, to_store, to_announce, transactions, effects
@@ -64,7 +64,7 @@ begin
         insert into tekil.outbox_message (operation_id, sequence, kind, next_at, created_at)
         select a.operation_id, 2, 'PaymentCompleted', moment, moment from unnest(to_announce) as a (operation_id);
     end if;
-    perform tekil.post(transactions, effects, 'engine ' || instance, moment);
+    perform tekil.post(transactions, effects, moment);
 
     return query
     with counted as (

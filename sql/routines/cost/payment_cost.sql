@@ -17,18 +17,23 @@ declare
     of_refunds bigint;
     of_extra_charges bigint;
 begin
-    -- A charge in another currency is posted as the whole amount back and another one taken, which is no smaller charge.
-    select coalesce(sum(b.amount_minor) filter (where b.movement = 'decline ' || paid.operation_id), 0)
-               + case when bool_or(b.movement = own_amount and b.currency <> paid.currency) then 0
-                      else coalesce(sum(b.amount_minor) filter (where b.movement = own_amount), 0) end,
-           coalesce(sum(b.amount_minor) filter (where b.currency = paid.currency and b.movement <> own_amount
-                                                  and b.movement ~ 'refund |^amount |^returned '), 0)
-      into adjusted_minor, of_refunds
-      from tekil.case_booking b where b.operation_id = paid.operation_id and b.kind = 'adjustment' and b.refund_id is null;
-    select count(*), coalesce(sum(x.amount_minor) filter (where x.currency = paid.currency), 0),
-           coalesce(sum(x.amount_minor) filter (where x.currency = paid.currency and x.status in ('refunded', 'charged_back')), 0),
-           coalesce(sum(x.amount_minor) filter (where x.currency = paid.currency and x.is_return_posted), 0)
-      into extra_charges, extra_minor, extra_refunded_minor, of_extra_charges from tekil.extra_charges(paid) x;
+    select 0, 0, 0, 0, 0, 0 into adjusted_minor, of_refunds, extra_charges, extra_minor, extra_refunded_minor, of_extra_charges
+     where not exists (select from tekil.case_booking b where b.operation_id = paid.operation_id)
+       and not exists (select from tekil.reconciliation_case c where c.operation_id = paid.operation_id);
+    if not found then
+        -- A charge in another currency is posted as the whole amount back and another one taken, which is no smaller charge.
+        select coalesce(sum(b.amount_minor) filter (where b.movement = 'decline ' || paid.operation_id), 0)
+                   + case when bool_or(b.movement = own_amount and b.currency <> paid.currency) then 0
+                          else coalesce(sum(b.amount_minor) filter (where b.movement = own_amount), 0) end,
+               coalesce(sum(b.amount_minor) filter (where b.currency = paid.currency and b.movement <> own_amount
+                                                      and b.movement ~ 'refund |^amount |^returned '), 0)
+          into adjusted_minor, of_refunds
+          from tekil.case_booking b where b.operation_id = paid.operation_id and b.kind = 'adjustment' and b.refund_id is null;
+        select count(*), coalesce(sum(x.amount_minor) filter (where x.currency = paid.currency), 0),
+               coalesce(sum(x.amount_minor) filter (where x.currency = paid.currency and x.status in ('refunded', 'charged_back')), 0),
+               coalesce(sum(x.amount_minor) filter (where x.currency = paid.currency and x.is_return_posted), 0)
+          into extra_charges, extra_minor, extra_refunded_minor, of_extra_charges from tekil.extra_charges(paid) x;
+    end if;
     adjusted_minor := adjusted_minor + tekil.resolved_excess(paid.operation_id);
     charged_minor := credited + adjusted_minor;
     refunded_minor := paid.refunded_minor - of_refunds - of_extra_charges;

@@ -14,7 +14,7 @@ begin
     perform from tekil.account_shard s where s.account_id = any (apart) and cardinality(apart) = 2
       order by s.account_id, s.shard for no key update;
     return coalesce(tekil.transfer_told(transaction_id, kind, source, target, amount_minor),
-        case tekil.post(array[row (transaction_id, kind, payment, null)::tekil.transaction_row], effects, posted_by, clock_timestamp(), true)
+        case tekil.post(array[row (transaction_id, kind, payment, null, posted_by)::tekil.transaction_row], effects, clock_timestamp(), true)
             when '{}' then 'done' else 'insufficient' end);
 end
 $$;

@@ -1,5 +1,5 @@
--- needs: operations/accept_operations
--- tekil.accept_operations for queue dispatch. The leases of `queued` are released in the same transaction, so a worker never
+-- needs: operations/accept_claims
+-- tekil.accept_claims for queue dispatch. The leases of `queued` are released in the same transaction, so a worker never
 -- sees the message first. Their epoch stays 1, which marks them as waiting; recovery takes them once the grace has passed.
 -- Only charges have a request message, so recovery takes any other kind at once.
 create or replace function tekil.accept_and_queue(operation_ids uuid[], lease_epochs bigint[], instance uuid, queued uuid[],
@@ -11,7 +11,7 @@ create or replace function tekil.accept_and_queue(operation_ids uuid[], lease_ep
 as $$
 #variable_conflict use_column
 begin
-    return query select * from tekil.accept_operations(of_kind, operation_ids, lease_epochs, instance);
+    return query select * from tekil.accept_claims(of_kind = 'payment', operation_ids, lease_epochs, instance);
     with released as (
         update tekil.idempotency_record r set lease_holder = null,
                locked_until = clock_timestamp() + case r.kind when 'payment' then grace else '0' end

@@ -3,6 +3,6 @@
 create or replace function tekil.message_id(operation_id uuid, sequence int, kind text, body text) returns text
     language sql immutable parallel safe
     return operation_id::text || '_' || sequence::text || '_' || kind || case when starts_with(kind, 'Refund')
-        then coalesce('_' || substring(substr(body, 1, 200) from '"refundId":"([0-9a-f-]{36})"'), '') else '' end;
+        then coalesce('_' || nullif(left(split_part(left(body, 200), '"refundId":"', 2), 36), ''), '') else '' end;
 revoke all on function tekil.message_id(uuid, int, text, text) from public;
 grant execute on function tekil.message_id(uuid, int, text, text) to tekil_engine;

@@ -1,5 +1,5 @@
--- needs: operations/lock_outcomes operations/decide_states operations/record_unusual_outcomes operations/keep_late_outcomes operations/open_outcome_cases operations/key_response payments/finish_charges refunds/finish_refund stages/finish_step stages/observe_payments withdrawals/finish_withdrawal withdrawals/observe_return evidence/keep_reports evidence/report_contradictions evidence/close_contradictions
--- Closes attempts, decides each operation's state, and has its kind post the result, all in one transaction. Outcomes:
+-- needs: operations/lock_payments operations/lock_outcomes operations/decide_states operations/record_unusual_outcomes operations/keep_late_outcomes operations/open_outcome_cases operations/key_response operations/end_operations withdrawals/observe_return evidence/keep_reports evidence/report_contradictions evidence/close_contradictions
+-- Closes attempts, decides each operation's state, and passes it to tekil.end_operations, all in one transaction. Outcomes:
 --   captured            the provider executed it: Completed
 --   authorized, awaiting  an authorization or a checkout has its hold or its page: Completed
 --   declined, refused   Failed
@@ -11,7 +11,7 @@
 --   not_found           Failed if that is final at this provider and late enough; else Unknown
 --   left                an Unknown one that no engine can advance: it is due again in a day
 -- `details` has JSON for tekil.follow_provider.
--- sent_after_us counts from the attempt's start to its first byte. Results: done | lost (the lease). Safe to repeat.
+-- sent_after_us counts from the attempt's start to its first byte. Results, in the order given: done | lost (the lease). Safe to repeat.
 -- Locks: records, payments, the kind's rows, reservations, accounts, each in key order.
 create or replace function tekil.finish_operations(operation_ids uuid[], lease_epochs bigint[], attempts int[],
     outcomes text[], references_ text[], codes text[], http_statuses int[], answers text[], instance uuid, asked boolean[],
@@ -27,9 +27,9 @@ declare
     ordinary uuid[];
     lost tekil.finish_row[];
     unexplained tekil.finish_row[] := '{}';
-    batch record;
-    may_open_case boolean := true = any (sent_late) or codes && array['amount_mismatch', 'posting_failed'];
+    moves tekil.stage_move[] := '{}';
 begin
+    perform tekil.lock_payments(operation_ids);
     perform tekil.expand_payments(operation_ids);
     ordinary := tekil.close_attempts(held, answers, instance, moment);
     if cardinality(ordinary) < cardinality(held) then
@@ -44,43 +44,31 @@ begin
                              with ordinality as i (id, attempt, outcome, reference, code, http_status, asked, arrival)
                        where i.id not in (select h.operation_id from unnest(held) h));
         perform tekil.keep_late_outcomes(lost, answers, instance, moment);
-        unexplained := tekil.observe_payments(lost, details, instance, moment);
-        perform tekil.observe_return(l, answers[l.arrival], instance) from unnest(lost) l where l.outcome = 'returned';
-        may_open_case := true;
-        return query select l.operation_id, 'lost', r.status, r.response_status, r.response_body
-                       from unnest(lost) l left join tekil.key_response r on r.operation_id = l.operation_id;
+        -- A report after a staged payment's first step has ended: this is how a page is paid, and how a hold lapses.
+        moves := array(select tekil.follow_provider(array(select l from unnest(lost) l join tekil.payment_step s on s.operation_id = l.operation_id
+                                                          where s.completed_at is not null), details, instance, moment));
+        unexplained := array(select l from unnest(lost) l where l.operation_id not in (select m.payment_id from unnest(moves) m where m.is_explained));
+        perform tekil.prompt_inquiry(s.payment_id) from unnest(lost) l join tekil.payment_step s on s.operation_id = l.operation_id
+          where s.payment_id <> s.operation_id and s.status = 'Failed' and l.outcome = 'captured';
     end if;
-
-    for batch in select h.kind, array_agg(h) as decided, bool_or(h.is_overtaken) as is_overtaken from unnest(held) h group by h.kind loop
-        may_open_case := may_open_case or batch.is_overtaken;
-        case batch.kind
-            when 'payment' then
-                return query select f.operation_id, 'done', f.status, f.response_status, f.response_body
-                               from tekil.finish_charges(batch.decided, instance, moment) f;
-            when 'refund' then
-                return query select d.operation_id, 'done', d.becomes, f.response_status, f.response_body
-                               from unnest(batch.decided) d, tekil.finish_refund(d, 'engine ' || instance, instance, moment) f;
-            when 'withdrawal' then
-                return query select d.operation_id, 'done', d.becomes, f.response_status, f.response_body
-                               from unnest(batch.decided) d, tekil.finish_withdrawal(d, 'engine ' || instance, instance, moment) f;
-            when 'authorization', 'checkout', 'capture', 'cancellation' then
-                perform tekil.finish_step(d, details[d.arrival]::jsonb, instance, moment) from unnest(batch.decided) d;
-                return query select r.operation_id, 'done', r.status, r.response_status, r.response_body
-                               from unnest(batch.decided) d join tekil.key_response r on r.operation_id = d.operation_id;
-        end case;
-    end loop;
-
+    perform tekil.end_operations(held, 'engine ' || instance, instance, moment, details, moves);
+    if 'returned' = any (outcomes) then
+        perform tekil.observe_return(l, answers[l.arrival], instance) from unnest(lost) l where l.outcome = 'returned';
+    end if;
     if 'unknown' = any (outcomes) then
         perform tekil.keep_reports(operation_ids, codes, references_);
     end if;
     if true = any (asked) or 'settlement' = any (codes) then
         perform tekil.report_contradictions(
             array(select i.id from unnest(operation_ids, outcomes) i (id, outcome) where i.outcome = 'not_found'), instance);
-        perform tekil.close_contradictions(operation_ids);
     end if;
-    if may_open_case then
+    if true = any (sent_late) or codes && '{amount_mismatch,posting_failed}' or cardinality(unexplained) > 0
+       or exists (select from unnest(held) h where h.is_overtaken) then
         perform tekil.open_outcome_cases(held || unexplained, answers, sent_after_us, sent_late, instance);
     end if;
+    return query
+    select i.id, case when i.id in (select l.operation_id from unnest(lost) l) then 'lost' else 'done' end, r.status, r.response_status, r.response_body
+      from unnest(operation_ids) with ordinality i (id, arrival) left join tekil.key_response r on r.operation_id = i.id order by i.arrival;
 end
 $$;
 revoke all on function tekil.finish_operations from public;

@@ -1,4 +1,4 @@
--- A new payment on its way through tekil.accept_payments. send_before is set if it gets its first attempt.
+-- A new payment on its way through tekil.accept_claims. send_before is set if it gets its first attempt.
 -- It is carried from statement to statement, because looking rows up in an array again is quadratic.
 do $$
 begin

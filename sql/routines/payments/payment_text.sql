@@ -5,7 +5,7 @@ create or replace view tekil.payment_text as
 select p.operation_id,
        tekil.payment_json(p.operation_id, 'Processing', p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency, c.exponent,
            null, null, null, p.created_at, null, p.metadata) as requested,
-       case when p.stage is not null then tekil.staged_json(p.operation_id)
+       case when p.stage is not null then (select body from tekil.staged_text(p.operation_id, true))
             else tekil.payment_json(p.operation_id, p.status, p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency, c.exponent,
                      p.provider_reference, p.decline_code, p.failure_code, p.created_at, p.completed_at, p.metadata) end as response,
        tekil.charge_json(p.operation_id, p.invoice_id, p.amount_minor, p.currency, c.exponent) as charge, p.stage is not null as is_staged

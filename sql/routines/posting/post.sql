@@ -1,9 +1,10 @@
 -- needs: posting/write_postings posting/move_plain_accounts posting/lock_for_posting posting/move_accounts posting/decide_debits
 -- The one posting routine: writes entries and reservations, and moves balances. The caller holds the records and payments; accounts
 -- are locked here, in their order. What becomes available pays the account's debt at once.
--- With may_decline, each transaction has one negative effect, which its account must cover, in the order given. Otherwise all are posted.
+-- With may_decline, each transaction has one negative effect, which its account must cover, in the order given. Otherwise all are
+-- posted, and effects that only release a reservation have no transaction.
 -- Returns the verdicts by transaction id: insufficient_funds or account_closed, with nothing written; no entry if it was posted.
-create or replace function tekil.post(transactions tekil.transaction_row[], effects tekil.effect_row[], posted_by text, moment timestamptz,
+create or replace function tekil.post(transactions tekil.transaction_row[], effects tekil.effect_row[], moment timestamptz,
     may_decline boolean default false) returns jsonb
     language plpgsql
     set search_path = pg_catalog
@@ -18,7 +19,7 @@ begin
     if coalesce(cardinality(effects), 0) = 0 then
         return '{}';
     elsif not may_decline then
-        moment := tekil.write_postings(transactions, effects, posted_by, moment);
+        moment := tekil.write_postings(transactions, effects, moment, may_decline);
         -- Last, because other batches wait for these locks until the commit.
         if not tekil.move_plain_accounts(effects, collects) then
             perform tekil.move_accounts(effects, tekil.lock_for_posting(effects), moment, collects);
@@ -26,7 +27,7 @@ begin
         return '{}';
     elsif tekil.move_plain_accounts(effects, collects) then
         if cardinality(transactions) > 0 then -- the reservations of compact payments have no rows
-            moment := tekil.write_postings(transactions, effects, posted_by, moment);
+            moment := tekil.write_postings(transactions, effects, moment, may_decline);
         end if;
         return '{}';
     end if;
@@ -38,12 +39,12 @@ begin
     if effects is null then
         return verdicts;
     end if;
-    moment := tekil.write_postings(transactions, effects, posted_by, moment);
+    moment := tekil.write_postings(transactions, effects, moment, may_decline);
     perform tekil.move_accounts(array(select e from unnest(effects) e where e.amount_minor > 0 or e.account_id <> all (apart)),
         array(select e.account_id from unnest(effects) e where e.amount_minor > 0 and e.account_id = any (apart)), moment, collects);
     if array(select e.account_id from unnest(declined) e where e.amount_minor < 0)
        && array(select e.account_id from unnest(effects) e where e.amount_minor > 0) then -- this batch's credits may cover them
-        return tekil.post(transactions, declined, posted_by, clock_timestamp(), true);
+        return tekil.post(transactions, declined, clock_timestamp(), true);
     end if;
     return verdicts;
 end

@@ -2,7 +2,7 @@
 do $$
 begin
     if to_regtype('tekil.transaction_row') is null then
-        create type tekil.transaction_row as (transaction_id uuid, kind text, payment_id uuid, description text);
+        create type tekil.transaction_row as (transaction_id uuid, kind text, payment_id uuid, description text, posted_by text);
     end if;
 end
 $$;

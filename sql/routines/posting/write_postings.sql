@@ -1,8 +1,8 @@
 -- needs: ledger/effect_row posting/transaction_row posting/posting_time
 -- Writes the rows of tekil.post, and returns their time. A reservation without a status is a compact payment's, and has no row.
 -- No condition matches a partial index, which a cached plan would scan for every row.
-create or replace function tekil.write_postings(transactions tekil.transaction_row[], effects tekil.effect_row[], posted_by text,
-    moment timestamptz) returns timestamptz
+create or replace function tekil.write_postings(transactions tekil.transaction_row[], effects tekil.effect_row[], moment timestamptz,
+    may_lack_entries boolean) returns timestamptz
     language plpgsql
     set search_path = pg_catalog
 as $$
@@ -14,9 +14,9 @@ declare
 begin
     with headers as (
         insert into tekil.ledger_transaction (transaction_id, kind, operation_id, reversal_of, description, posted_by, posted_at)
-        select t.transaction_id, t.kind, t.payment_id, case t.kind when 'reversal' then t.payment_id end, t.description, posted_by, posted
-          from unnest(transactions) t -- IS TRUE gets a hashed subplan, where a join would be quadratic
-         where (t.transaction_id in (select e.operation_id from unnest(effects) e where e.part = 'entry')) is true),
+        select t.transaction_id, t.kind, t.payment_id, case t.kind when 'reversal' then t.payment_id end, t.description, t.posted_by, posted
+          from unnest(transactions) t
+         where not may_lack_entries or t.transaction_id in (select e.operation_id from unnest(effects) e where e.part = 'entry')),
     entries as (
         insert into tekil.ledger_entry (transaction_id, line, account_id, amount_minor, currency, posted_at)
         select e.operation_id, e.line, e.account_id, e.amount_minor, e.currency, posted from unnest(effects) e where e.part = 'entry')

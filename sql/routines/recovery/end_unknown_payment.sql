@@ -1,4 +1,4 @@
--- needs: operations/may_be_under_way ledger/resolution_effect ledger/post_effects ledger/system_account recovery/write_resolution overview/count_transitions evidence/close_contradictions stages/resolve_stages stages/open_step stages/may_be_authorized
+-- needs: operations/may_be_under_way ledger/resolution_effect posting/post ledger/system_account operations/end_operations operations/decided_row recovery/ask_for_aliases stages/resolved_move stages/open_step stages/may_be_authorized
 -- Ends an Unknown payment by what people have proved, in one transaction: charged (of amount_minor; null: its own amount),
 -- not_charged, or for a hold authorized. The state, the record's answer, the reservation, the ledger, the message and the history go together, and
 -- the lease epoch rises, so that whoever held it can change nothing any more.
@@ -12,14 +12,15 @@ as $$
 #variable_conflict use_column
 declare
     held tekil.payment;
-    nobody constant uuid := '00000000-0000-0000-0000-000000000000';
+    decided tekil.finish_row;
+    effects tekil.effect_row[];
     open_id constant uuid := tekil.open_step(end_unknown_payment.operation_id);
     taken bigint;
 begin
     if resolution not in ('charged', 'not_charged', 'authorized') then
         raise exception 'a payment is resolved as charged, not_charged or authorized' using errcode = '22023';
     end if;
-    perform from tekil.idempotency_record r where r.operation_id = open_id for no key update;
+    decided := tekil.decided_row(open_id, null);
     select * into held from tekil.payment p where p.operation_id = end_unknown_payment.operation_id for no key update;
     if coalesce(held.stage, held.status) is distinct from 'Unknown' or tekil.open_step(held.operation_id) <> open_id
        or resolution = 'authorized' and not tekil.may_be_authorized(held.operation_id) then
@@ -37,19 +38,19 @@ begin
         perform tekil.system_account('clearing', held.currency, held.provider_id);
         perform tekil.system_account('suspense', held.currency, null);
     end if;
-    -- Before the payment changes: the effect is that of an Unknown one.
-    perform tekil.post_effects(array(
-        select row (e.operation_id, e.part, e.line, e.account_id, e.amount_minor, e.currency,
-                    e.reservation_status)::tekil.effect_row
-          from tekil.resolution_effect(held.operation_id, resolution, taken) e), 'resolution', posted_by, moment);
-    if held.stage is not null then
-        perform tekil.resolve_stages(held, resolution, case when taken > held.amount_minor then held.amount_minor else taken end, cause,
-            posted_by, moment);
-        return 'done';
-    end if;
-    perform tekil.write_resolution(held, resolution, least(taken, held.amount_minor), cause, posted_by, moment);
-    perform tekil.count_transitions('resolve', '{}', array[held.operation_id], nobody, moment);
-    perform tekil.close_contradictions(array[held.operation_id]);
+    effects := array(select row (e.operation_id, e.part, e.line, e.account_id, e.amount_minor, e.currency, e.reservation_status)::tekil.effect_row
+                       from tekil.resolution_effect(held.operation_id, resolution, taken) e);
+    taken := case when taken > held.amount_minor then held.amount_minor else taken end;
+    decided.becomes := case when (decided.kind = 'cancellation') <> (resolution = 'not_charged') then 'Failed' else 'Completed' end;
+    decided.outcome := resolution;
+    decided.code := cause;
+    perform tekil.end_operations(array(select decided where decided.was in ('Processing', 'Unknown')), posted_by, null, moment,
+        array[jsonb_build_object('chargedMinor', taken)::text],
+        array(select tekil.resolved_move(held, resolution, taken, cause) where held.stage is not null), effects);
+    insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, facts, at)
+    values (held.merchant_id, held.idempotency_key, held.operation_id, 'resolved',
+            jsonb_strip_nulls(jsonb_build_object('resolution', resolution, 'cause', cause, 'by', posted_by, 'chargedMinor', taken)), moment);
+    perform tekil.ask_for_aliases(array[held.operation_id]) where resolution = 'charged' and held.stage is null;
     return 'done';
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: operations/accept_operations cases/open_cases operations/outcome_name
+-- needs: operations/accept_claims cases/open_cases operations/outcome_name
 -- Accepts a claim that was not accepted at the restore point. One that cannot be accepted now may have been executed since:
 -- it is parked with a case, and the result is false. Closing the case frees its key.
 create or replace function tekil.restore_claim(claim tekil.idempotency_record, instance uuid, seen_outcome text default null)
@@ -9,7 +9,7 @@ as $$
 declare
     outcome text;
 begin
-    select a.outcome into outcome from tekil.accept_operations(claim.kind, array[claim.operation_id], array[claim.lease_epoch], instance) a;
+    select a.outcome into outcome from tekil.accept_claims(false, array[claim.operation_id], array[claim.lease_epoch], instance) a;
     if (outcome in ('accepted', 'held')) is not true then
         raise exception '%', outcome using errcode = 'P0001'; -- rolls the refusal back
     end if;

@@ -1,4 +1,4 @@
--- needs: stages/start_step stages/update_stage
+-- needs: stages/start_step operations/end_operations
 -- Cancels authorizations at the provider once their time is over; the clock alone releases nothing. After three refusals the
 -- payment is Unknown, so that operators see it, and so is a page whose provider does not say how it ended. Returns how many it took.
 create or replace function tekil.end_overdue_stages(most int, instance uuid) returns int
@@ -22,11 +22,9 @@ begin
            and (select count(*) from tekil.payment_step o where o.payment_id = due.operation_id and o.requested_by = 'expiry') < 3 then
             perform tekil.start_step(gen_random_uuid(), due.operation_id, 'cancellation', null, 'expiry', null, instance);
         else
-            update tekil.staged_payment s
-               set doubt = case due.stage when 'Authorized' then 'hold_overdue' else 'page_overdue' end, warn_at = null
-             where s.payment_id = due.operation_id;
             perform tekil.prompt_inquiry(due.operation_id);
-            perform tekil.update_stage(due.operation_id, 'overdue', instance, moment);
+            perform tekil.end_operations('{}', null, instance, moment, moves => array[tekil.move_of(due.operation_id, 'overdue',
+                doubt => case due.stage when 'Authorized' then 'hold_overdue' else 'page_overdue' end)]);
         end if;
     end loop;
     return taken;

@@ -4,7 +4,7 @@ create or replace function tekil.provider_deadline(given text, otherwise timesta
     set search_path = pg_catalog
 as $$
 begin
-    return case when given ~* '^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$'
+    return case when given ~* '^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$'
                 then least(given::timestamptz, clock_timestamp() + interval '1 year') else otherwise end;
 exception when data_exception then
     return otherwise;

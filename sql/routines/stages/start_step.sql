@@ -1,7 +1,5 @@
--- needs: stages/step_refusal stages/note_step stages/update_stage operations/schedule_operation
--- The accept of a capture or a cancellation. A null amount is the payment's. Returns null, no_payment, or a refusal of
--- tekil.step_refusal. Without a merchant's key it has no claim yet, and is scheduled here.
--- While a partial capture is open, the payment already has its amount, so that a settlement line can match.
+-- needs: stages/step_refusal stages/write_steps operations/record_changes operations/schedule_operation overview/count_transitions
+-- Starts and schedules a capture or a cancellation that has no claim. Returns null, no_payment, or a refusal of tekil.step_refusal.
 create or replace function tekil.start_step(id uuid, payment_id uuid, kind text, amount_minor bigint, requested_by text,
     merchant_key text, instance uuid) returns text
     language plpgsql
@@ -9,7 +7,6 @@ create or replace function tekil.start_step(id uuid, payment_id uuid, kind text,
 as $$
 declare
     paid tekil.payment;
-    step tekil.payment_step;
     refusal text;
     moment timestamptz;
 begin
@@ -19,15 +16,10 @@ begin
         return refusal;
     end if;
     moment := clock_timestamp();
-    insert into tekil.payment_step (operation_id, payment_id, kind, merchant_id, merchant_key, requested_by, provider_id, amount_minor,
-        currency, status, payment_reference, created_at)
-    values (id, payment_id, kind, paid.merchant_id, merchant_key, requested_by, paid.provider_id, coalesce(amount_minor, paid.amount_minor),
-            paid.currency, 'Processing', paid.provider_reference, moment)
-    returning * into step;
-    update tekil.payment p set captured_minor = step.amount_minor where p.operation_id = paid.operation_id and step.amount_minor < p.amount_minor;
+    perform tekil.record_changes(array(select tekil.write_steps(array[row (id, kind, payment_id, merchant_key, requested_by, null, amount_minor,
+        null, null, null, null, null)::tekil.request_row], moment)), instance, moment);
     perform tekil.schedule_operation(id, paid.account_id, null) where merchant_key is null;
-    perform tekil.note_step(step, jsonb_build_object('by', requested_by), instance, moment);
-    perform tekil.update_stage(paid.operation_id, kind, instance, moment);
+    perform tekil.count_transitions('stage', '{}', array[payment_id], coalesce(instance, '00000000-0000-0000-0000-000000000000'), moment);
     return null;
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: operations/decided_row operations/may_be_under_way withdrawals/finish_withdrawal withdrawals/return_withdrawal
+-- needs: operations/decided_row operations/may_be_under_way operations/end_operations withdrawals/return_withdrawal
 -- Completes a withdrawal, or returns it, on the evidence of a settlement file. False: an attempt is open, so it has to wait.
 create or replace function tekil.apply_file_outcome(id uuid, is_return boolean, reference text, file bigint, instance uuid) returns boolean
     language plpgsql
@@ -16,7 +16,7 @@ begin
         decided.outcome := case when is_return then 'returned' else 'paid' end;
         decided.code := 'settlement';
         decided.reference := coalesce((select w.provider_reference from tekil.withdrawal w where w.withdrawal_id = id), reference);
-        perform tekil.finish_withdrawal(decided, posted_by, null, clock_timestamp());
+        perform tekil.end_operations(array[decided], posted_by, null, clock_timestamp());
         update tekil.withdrawal w set is_returned_by_file = true, return_code = null where w.withdrawal_id = id and is_return;
     end if;
     return true;

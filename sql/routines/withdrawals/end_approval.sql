@@ -1,4 +1,4 @@
--- needs: operations/decided_row withdrawals/finish_withdrawal
+-- needs: operations/decided_row operations/end_operations
 -- Ends a withdrawal's wait: approved | rejected | expired | stale. The caller holds its request.
 -- Without approval it fails at once, unless a restore may have lost its approval and its attempt. Then it can no longer be sent,
 -- and recovery asks the provider before the money is released.
@@ -24,7 +24,7 @@ begin
     else
         decided.outcome := 'not_paid';
         decided.code := verdict;
-        perform tekil.finish_withdrawal(decided, 'request ' || id, null, moment);
+        perform tekil.end_operations(array[decided], 'request ' || id, null, moment);
     end if;
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: operations/finish_operations cases/open_cases recovery/end_unknown_payment stages/set_reference
+-- needs: operations/finish_operations cases/open_cases recovery/end_unknown_payment operations/end_operations
 -- Completes payments of which a settlement line is the provider's word that it charged them: by the very routine that books
 -- its answers, whoever holds their leases. What the books refuse fails alone, and is a case. Returns what was completed;
 -- what is missing had ended or was refused.
@@ -29,7 +29,8 @@ begin
                 instance, '{false}');
             return array(select p.operation_id from tekil.payment p where p.operation_id = payment_ids[1] and p.status = 'Completed');
         elsif times = 1 then -- it may have no open operation, so it ends like one that operators resolve
-            perform tekil.set_reference(p, references_[1]) from tekil.payment p where p.operation_id = payment_ids[1] and p.stage = 'Unknown';
+            perform tekil.move_stages(array[tekil.move_of(l.operation_id, 'settlement', reference => references_[1])], clock_timestamp())
+               from (select p.operation_id from tekil.payment p where p.operation_id = payment_ids[1] and p.stage = 'Unknown' for no key update) l;
             return case tekil.end_unknown_payment(payment_ids[1], 'charged', null, 'settlement', 'engine ' || instance, clock_timestamp())
                        when 'done' then payment_ids else done end;
         end if;

@@ -19,8 +19,8 @@ begin
     if cardinality(effects) > 0 then
         perform from tekil.account a where a.purpose = 'clearing' and a.account_id in (select e.account_id from unnest(effects) e)
           order by a.account_id for no key update; -- first, as in tekil.post_clearing
-        perform tekil.post(array(select distinct row (e.operation_id, 'void', null, 'file ' || plan.file_id)::tekil.transaction_row
-                                   from unnest(effects) e), effects, posted_by, clock_timestamp());
+        perform tekil.post(array(select distinct row (e.operation_id, 'void', null, 'file ' || plan.file_id, posted_by)::tekil.transaction_row
+                                   from unnest(effects) e), effects, clock_timestamp());
     end if;
     for booking in select * from tekil.voided_bookings(plan) loop
         id := gen_random_uuid();
