@@ -69,12 +69,28 @@ def first_line(_path: str, text: str):
         yield 0, "the first line says in a comment what the statement is for"
 
 
+def second_writer(path: str, text: str):
+    """Only tekil.post moves money. Maintenance keeps the same money in other rows."""
+    maintenance = ("ledger/fold_account", "ledger/gather_account", "ledger/set_posting_mode", "compact/expand_payments")
+    if path.startswith(tuple("sql/routines/" + name for name in ("posting/", *maintenance))):
+        return
+    tables = "ledger_entry|ledger_transaction|account_shard|unfolded_credit|reservation_leg"
+    columns = "available_minor|reserved_minor|amount_minor|ended_at"
+    writes = (r"\b(insert\s+into|merge\s+into|update|delete\s+from)\s+tekil\.(%s)\b" % tables,
+              r"\b(into|delete\s+from)\s+tekil\.(stored|balance)_reservation\b",
+              r"\bupdate\s+tekil\.(account|\w+_reservation)\b((?!\bwhere\b)[^;])*?[\s,(](%s)\b" % columns,
+              r"\btekil\.(move_(plain_)?accounts|move_shards|draw_from_shards|write_(legs|postings)|decide_debits)\(")
+    for m in re.finditer("|".join(writes), sql_code_of(text), re.I):
+        yield m.start(), "entries, reservations and balances are written by tekil.post"
+
+
 ENGINE = files(".cpp", ".h", under=("core", "app"))
 RULES = {
     "sql-in-cpp": (sql_in_cpp, ENGINE + files(".cpp", ".h", under=("ui",))),
     "floating-point": (floating_point, ENGINE + files(".sql", under=("sql",))),
     "locale": (locale_dependent, ENGINE + files(".cpp", ".h", under=("ui",))),
     "unfinished": (unfinished, files(".cpp", ".h", ".sql", ".sh") + files("", under=("packaging",))),
+    "posting": (second_writer, files(".sql", under=("sql/routines", "sql/queries", "sql/console", "sql/demo"))),
     "first-line": (first_line, files(".sql", under=("sql",))),
 }
 
