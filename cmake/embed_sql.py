@@ -29,6 +29,16 @@ def read(path: str) -> str:
         return f.read()
 
 
+def numbered(path: str) -> str:
+    """A statement's text, in which each :name of its "-- parameters:" lines has become $n. See core/db/arguments.h."""
+    text = read(path)
+    names = re.findall(r"\w+", " ".join(re.findall(r"^-- parameters: (.*)$", text, re.M)))
+    use = re.compile(r"(?<![:\w]):([a-z]\w*)")
+    if names and sorted(set(use.findall(text))) != sorted(names):
+        raise SystemExit("%s: the parameters that it lists are not those that it uses" % path)
+    return use.sub(lambda found: "$%d" % (names.index(found[1]) + 1), text) if names else text
+
+
 def statements(root: str, kind: str, header: str) -> tuple:
     """A header that names them and a source that holds them: a changed text compiles one file, not all that use one."""
     names = ["// Made from sql/%s: one constant a statement." % kind, "#pragma once", "#include \"core/base/statement.h\""]
@@ -46,7 +56,7 @@ def statements(root: str, kind: str, header: str) -> tuple:
             name = file.removesuffix(".sql")
             names.append("extern const Statement %s;" % identifier(name))
             texts.append("constinit const Statement %s{\"%s.%s\", %s};" % (
-                identifier(name), noun, name, literal(read(os.path.join(base, noun, file)))))
+                identifier(name), noun, name, literal(numbered(os.path.join(base, noun, file)))))
         for out in (names, texts):
             out.append("}")
     return "\n".join(names) + "\n", "\n".join(texts) + "\n"

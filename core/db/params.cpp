@@ -1,5 +1,6 @@
 #include "core/db/params.h"
 
+#include <algorithm>
 #include <charconv>
 
 namespace tekil::db {
@@ -32,11 +33,11 @@ void appendHex(std::string& out, std::string_view bytes)
 void appendQuoted(std::string& out, std::string_view text)
 {
     out += '"';
-    for (const char c : text) {
-        if (c == '"' || c == '\\')
-            out += '\\';
-        out += c;
-    }
+    const auto isSpecial = [](char c) { return c == '"' || c == '\\'; };
+    for (auto at = text.begin(); (at = std::ranges::find_if(text, isSpecial)) != text.end();
+         text = {at + 1, text.end()})
+        out.append(text.substr(0, at - text.begin())).append({'\\', *at});
+    out += text;
     out += '"';
 }
 
@@ -68,6 +69,8 @@ auto orNull(Write write)
 
 void Params::begin()
 {
+    m_starts.reserve(32); // a batch has a set for each item
+    m_buffer.reserve(512);
     m_starts.push_back(m_buffer.size());
 }
 
