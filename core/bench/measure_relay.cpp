@@ -37,7 +37,7 @@ Result<std::chrono::nanoseconds> messageCpu(Site& site)
     if (!backends)
         return backends.error();
     std::chrono::nanoseconds total{};
-    for (const char* thread : {"relay", "worker", "webhooks"})
+    for (const char* thread : {"relay", "background"})
         total += cpuOfThreads(site.enginePid(), thread);
     for (int row = 0; row < backends->count(); ++row)
         total += cpuOfThreads(backends->int64(row, 0), "postgres");

@@ -15,7 +15,7 @@ std::int64_t neededConnections(const EngineOptions& options)
     const auto has = [&options](std::string_view role) { return hasRole(options, role); };
     std::size_t count = 3 + kSharedConnections; // chores, metrics, books
     if (has("api") || has("worker") || has("recovery"))
-        count += 4 * options.stepWorkers + 3; // lookups, unbatched, events
+        count += 4 * options.stepWorkers + 3; // lookups, transfers, events
     if (has("api"))
         count += options.cache ? 3 : 2; // statuses, lists
     count += has("relay") ? 1 : 0;

@@ -6,22 +6,16 @@
 
 namespace tekil::engine {
 
-ConnectionTests::ConnectionTests(providers::ProviderRegistry& providers, jobs::ChoreLane& lane)
-    : ChoreTask("connection tests", std::chrono::seconds(1), lane,
-                std::bind_front(&ConnectionTests::takeRequested, this)),
-      m_providers(providers), m_results(lane)
-{
-}
-
-Result<jobs::NextRun> ConnectionTests::takeRequested(db::Connection& connection)
+Result<jobs::NextRun> testConnections(providers::ProviderRegistry* providers, jobs::ChoreLane* lane,
+                                      db::Connection& connection)
 {
     const auto rows = connection.run(sql::providers::takeTests);
     if (!rows)
         return rows.error();
     for (int row = 0; row < rows->count(); ++row) {
         const std::int64_t id = rows->int64(row, 0);
-        const auto store = [lane = &m_results, id, startedAt = std::string(rows->text(row, 1))](
-                               const std::string& result, const std::string& detail) {
+        const auto store = [lane, id, startedAt = std::string(rows->text(row, 1))](const std::string& result,
+                                                                                   const std::string& detail) {
             const auto write = [id, startedAt, result, detail](db::Connection& own) -> Result<void> {
                 auto done = own.run(sql::providers::endTest,
                                     db::Params().add(id).add(startedAt).add(result).add(detail));
@@ -32,7 +26,7 @@ Result<jobs::NextRun> ConnectionTests::takeRequested(db::Connection& connection)
             if (!lane->push({write}))
                 spdlog::warn("cannot store the connection test of provider {}: the task queue is full", id);
         };
-        const auto sender = m_providers.load(connection, id);
+        const auto sender = providers->load(connection, id);
         if (!sender)
             store("unusable", sender.error().detail);
         else if (!sender->isInternal())

@@ -6,15 +6,7 @@
 
 namespace tekil::engine {
 
-class ConnectionTests : public jobs::ChoreTask {
-public:
-    ConnectionTests(providers::ProviderRegistry& providers, jobs::ChoreLane& lane);
-
-private:
-    Result<jobs::NextRun> takeRequested(db::Connection& connection);
-
-    providers::ProviderRegistry& m_providers;
-    jobs::ChoreLane& m_results;
-};
+Result<jobs::NextRun> testConnections(providers::ProviderRegistry* providers, jobs::ChoreLane* lane,
+                                      db::Connection& connection);
 
 } // namespace tekil::engine

@@ -75,7 +75,7 @@ std::string hostName()
 struct Engine::Impl {
     Impl(EngineOptions given, audit::Sealer sealer, std::unique_ptr<messages::Broker> opened)
         : options(std::move(given)), broker(std::move(opened)),
-          background(options.dsn, jobs::batchSettings("background"), kSharedConnections),
+          background(options.dsn, jobs::batchSettings("background"), kSharedConnections, options.niceness),
           loop({.name = "engine", .threads = 1, .niceness = options.niceness}), providers(loop, options.secretsKey),
           restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()), api(pipeline),
           events(options.dsn, instance, options.niceness, options.secretsKey, providers), takeovers(pipeline),
@@ -96,24 +96,25 @@ struct Engine::Impl {
         ownTasks.add(std::make_unique<jobs::ChoreTask>("heartbeat", kHeartbeat, pipeline.chores(),
                                                        std::bind_front(&Impl::beat, this)));
         ownTasks.add(std::make_unique<jobs::PeriodicTask>(
-            jobs::PeriodicTask::Options{.name = "notify", .period = kDoorbell}, [this] { return ring(); }));
+            jobs::PeriodicTask::Options{.name = "notify", .period = kDoorbell, .scheduler = jobs::timers()},
+            [this] { return ring(); }));
         // Not a chore: refusals and a full disk matter most while the database is down.
         ownTasks.add(std::make_unique<jobs::PeriodicTask>(
-            jobs::PeriodicTask::Options{.name = "refusals", .period = kHeartbeat * kBeatsToTell}, [this] {
+            jobs::PeriodicTask::Options{
+                .name = "refusals", .period = kHeartbeat * kBeatsToTell, .scheduler = jobs::timers()},
+            [this] {
                 health.checkHost();
                 return tellRefusals();
             }));
-        ownTasks.add(std::make_unique<Upkeep>(background, niceness, std::move(sealer), health));
-        ownTasks.add(std::make_unique<LedgerCheck>(options.dsn, niceness, instance));
+        ownTasks.add(makeUpkeep(background, std::move(sealer), health));
+        ownTasks.add(makeLedgerCheck(options.dsn, niceness, instance));
         ownTasks.add(std::make_unique<jobs::DatabaseTask>(
-            jobs::DatabaseTask::Options{
-                .name = "notifications", .period = 1s, .niceness = options.niceness, .shared = &background},
+            jobs::DatabaseTask::Options{.name = "notifications", .period = 1s, .shared = &background},
             std::bind_front(&notifications::Notifier::step,
                             std::make_shared<notifications::Notifier>(options.secretsKey, options.proxy))));
         if (options.secretsKey)
             ownTasks.add(std::make_unique<jobs::DatabaseTask>(
-                jobs::DatabaseTask::Options{
-                    .name = "secrets", .period = 1min, .niceness = niceness, .shared = &background},
+                jobs::DatabaseTask::Options{.name = "secrets", .period = 1min, .shared = &background},
                 [this, key = *options.secretsKey](db::Connection& connection) {
                     return std::exchange(secretsJustChecked, false) ? jobs::NextRun()
                                                                     : secrets::keepEncrypted(connection, key);
@@ -319,24 +320,18 @@ Result<void> Engine::Impl::makeGood(db::Connection& connection)
 
 Result<void> Engine::Impl::tellProviders(db::Connection& connection)
 {
-    std::vector<std::int64_t> ids;
-    std::vector<std::string> breakers, causes;
-    std::vector<std::int32_t> inFlight, usual;
+    std::vector<db::Arguments> items;
     std::string states;
     for (const operations::ProviderCondition& each : providerConditions(pipeline.context())) {
-        ids.push_back(each.id);
-        breakers.emplace_back(nameOf(each.breaker));
-        causes.emplace_back(nameOf(each.cause));
-        inFlight.push_back(static_cast<std::int32_t>(each.inFlight));
-        usual.push_back(static_cast<std::int32_t>(each.usual.count()));
-        states += each.name + " " + breakers.back() + ", ";
+        db::Arguments& item = items.emplace_back().set("provider", each.id).set("breaker", nameOf(each.breaker));
+        item.set("cause", nameOf(each.cause)).set("in_flight", each.inFlight).set("usual_ms", each.usual.count());
+        item.set("instance", instance);
+        states += each.name + " " + std::string(nameOf(each.breaker)) + ", ";
     }
     // A change is told at once, figures now and then.
-    if (ids.empty() || (states == toldStates && beats % kBeatsToTell != 0))
+    if (states == toldStates && beats % kBeatsToTell != 0)
         return {};
-    const auto done = connection.run(
-        sql::engine::providerStates,
-        db::Params().add(instance).add(ids).add(breakers).add(inFlight).add(usual).add(causes));
+    const auto done = db::runBatch(connection, sql::engine::providerStates, items);
     if (!done)
         return done.error();
     toldStates = std::move(states);

@@ -6,7 +6,6 @@
 #include "core/engine/reconciler.h"
 #include "core/engine/settlement_fetcher.h"
 #include "core/engine/settlement_folders.h"
-#include "core/engine/settlement_jobs.h"
 #include "core/messages/brokers.h"
 #include "core/messages/postgres_broker.h"
 #include "core/messages/relay.h"
@@ -15,6 +14,7 @@
 #include "core/metrics/insights.h"
 #include "core/operations/pipeline.h"
 #include "core/payments/retention.h"
+#include "core/reconciliation/upload_jobs.h"
 #include "core/recovery/reevaluation.h"
 
 namespace tekil::engine {
@@ -23,11 +23,11 @@ namespace {
 using namespace std::chrono_literals;
 
 std::unique_ptr<jobs::PeriodicTask> every(std::chrono::milliseconds period, const char* name,
-                                          const RoleContext& context, jobs::DatabaseWork work, int extraNiceness = 0)
+                                          const RoleContext& context, jobs::DatabaseWork work)
 {
     const jobs::DatabaseTask::Options options{.name = name,
                                               .period = period,
-                                              .niceness = context.options.niceness + extraNiceness,
+
                                               .shared = &context.background};
     return std::make_unique<jobs::DatabaseTask>(options, std::move(work));
 }
@@ -101,7 +101,30 @@ void addRecovery(const RoleContext& context, jobs::TaskGroup& tasks)
 
 void addInsights(const RoleContext& context, jobs::TaskGroup& tasks)
 {
-    tasks.add(every(5s, "insights", context, metrics::rollUpInsights, kBackgroundNiceness));
+    tasks.add(every(5s, "insights", context, metrics::rollUpInsights));
+}
+
+// Previews, imports and purges the files that operators upload. A shutdown leaves a running job to another engine.
+void addUploads(const RoleContext& context, jobs::TaskGroup& tasks, int niceness)
+{
+    const auto uploads = std::make_shared<reconciliation::UploadJobs>(reconciliation::UploadJobs::Options{
+        .dsn = context.options.dsn, .instance = context.instance, .lease = context.options.lease});
+    const auto work = [context, uploads, purgeAt = 0ns]() mutable {
+        Result<bool> more = !context.pipeline.halted();
+        if (*more && bootTime() >= purgeAt) {
+            if (auto purged = uploads->letGo(); !purged)
+                return purged;
+            purgeAt = bootTime() + 1min;
+        }
+        while (more && *more) {
+            const auto judged = uploads->judge();
+            more = judged ? uploads->doNext() : judged.error();
+        }
+        return more ? Result<void>() : more.error();
+    };
+    jobs::PeriodicTask::Options options{.name = "jobs", .period = 500ms, .niceness = niceness, .startsAtOnce = true};
+    options.onHold = [uploads] { uploads->stop(); };
+    tasks.add(std::make_unique<jobs::PeriodicTask>(options, work));
 }
 
 void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)
@@ -111,15 +134,13 @@ void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)
     const auto apply = [context](db::Connection& connection) {
         return applySettlementEffects(connection, context.instance);
     };
-    tasks.add(every(1s, "reconcile", context, unlessHalted(context, apply), kBackgroundNiceness));
+    tasks.add(every(1s, "reconcile", context, unlessHalted(context, apply)));
     if (!hasRole(options, "metrics")) // this role includes that one
         addInsights(context, tasks);
     tasks.add(std::make_unique<SettlementFolders>(context.background, options.dsn, niceness));
     tasks.add(std::make_unique<SettlementFetcher>(context.background, context.providers, options.dsn, context.instance,
                                                   niceness, [context] { return !context.pipeline.halted(); }));
-    tasks.add(std::make_unique<SettlementJobs>(
-        reconciliation::UploadJobs::Options{.dsn = options.dsn, .instance = context.instance, .lease = options.lease},
-        niceness, [context] { return !context.pipeline.halted(); }));
+    addUploads(context, tasks, niceness);
 }
 
 void addActions(const RoleContext& context, jobs::TaskGroup& tasks)
@@ -127,7 +148,9 @@ void addActions(const RoleContext& context, jobs::TaskGroup& tasks)
     const actions::Executor executor(context.options.dsn, context.instance, [context] { context.takeovers.wake(); });
     tasks.add(
         every(500ms, "actions", context, unlessHalted(context, std::bind_front(&actions::Executor::step, executor))));
-    tasks.add(std::make_unique<ConnectionTests>(context.providers, context.pipeline.chores()));
+    tasks.add(std::make_unique<jobs::ChoreTask>(
+        "connection tests", 1s, context.pipeline.chores(),
+        std::bind_front(testConnections, &context.providers, &context.pipeline.chores())));
 }
 
 void addRetention(const RoleContext& context, jobs::TaskGroup& tasks)

@@ -31,62 +31,61 @@ db::ConnectionSettings checkSettings()
     return settings;
 }
 
-} // namespace
-
-Upkeep::Upkeep(jobs::ConnectionPool& pool, int niceness, audit::Sealer sealer, Health& health)
-    : DatabaseTask({.name = "upkeep", .period = kLook, .niceness = niceness, .shared = &pool},
-                   std::bind_front(&Upkeep::foldAndSeal, this)),
-      m_sealer(std::move(sealer)), m_health(health)
-{
-}
-
 // Each part runs even if an earlier one failed.
-Result<jobs::NextRun> Upkeep::foldAndSeal(db::Connection& connection)
+Result<jobs::NextRun> foldAndSeal(const std::shared_ptr<audit::Sealer>& sealer, Health* health, unsigned& runs,
+                                  db::Connection& connection)
 {
     Result<jobs::NextRun> outcome = jobs::NextRun();
     const auto keepFirstError = [&outcome](const auto& part) {
         if (outcome && !part)
             outcome = part.error();
     };
-    if (m_runs++ % kFoldLooks == 0) {
+    if (runs++ % kFoldLooks == 0) {
         keepFirstError(connection.run(sql::overview::foldFlow, db::Params().add(kDrawn)));
         keepFirstError(connection.run(sql::days::noteActivity));
     }
     keepFirstError(ledger::foldCredits(connection));
-    keepFirstError(m_sealer.seal(connection));
-    m_health.noteSealer(m_sealer);
+    keepFirstError(sealer->seal(connection));
+    health->noteSealer(*sealer);
     return outcome;
 }
 
-LedgerCheck::LedgerCheck(const std::string& dsn, int niceness, Uuid instance)
-    : DatabaseTask({.name = "books",
-                    .period = kLook,
-                    .dsn = dsn,
-                    .niceness = niceness,
-                    .settings = checkSettings(),
-                    .cancelsAtShutdown = true},
-                   std::bind_front(&LedgerCheck::check, this)),
-      m_instance(instance)
-{
-}
-
-Result<jobs::NextRun> LedgerCheck::check(db::Connection& connection)
+Result<jobs::NextRun> checkLedger(Uuid instance, std::int64_t& lastProblems, db::Connection& connection)
 {
     const auto began = std::chrono::steady_clock::now();
-    const auto rows = connection.run(sql::ledger::checkBooks, db::Params().add(m_instance).add(kCadence));
-    if (!rows && rows.error().code == ErrorCode::SerializationFailed) // back off after a timeout
-        runIn(kLook + 10 * (std::chrono::steady_clock::now() - began));
+    const auto rows = connection.run(sql::ledger::checkBooks, db::Params().add(instance).add(kCadence));
+    if (!rows && rows.error().code == ErrorCode::SerializationFailed) {
+        spdlog::warn("the ledger check timed out and will be retried: {}", rows.error().detail);
+        return jobs::NextRun(kLook + 10 * (std::chrono::steady_clock::now() - began));
+    }
     if (!rows)
         return rows.error();
     if (rows->count() == 0)
         return jobs::NextRun();
     const std::int64_t problems = rows->int64(0, 0);
-    if (problems > 0 && problems != m_problems)
+    if (problems > 0 && problems != lastProblems)
         spdlog::critical("ledger integrity check failed: {} problems, the first: {}", problems, rows->text(0, 1));
-    else if (problems == 0 && m_problems > 0)
+    else if (problems == 0 && lastProblems > 0)
         spdlog::info("ledger integrity check passes again");
-    m_problems = problems;
+    lastProblems = problems;
     return jobs::NextRun(0s); // the check may have more steps
+}
+
+} // namespace
+
+std::unique_ptr<jobs::PeriodicTask> makeUpkeep(jobs::ConnectionPool& pool, audit::Sealer sealer, Health& health)
+{
+    return std::make_unique<jobs::DatabaseTask>(
+        jobs::DatabaseTask::Options{.name = "upkeep", .period = kLook, .shared = &pool},
+        std::bind_front(foldAndSeal, std::make_shared<audit::Sealer>(std::move(sealer)), &health, 0U));
+}
+
+std::unique_ptr<jobs::PeriodicTask> makeLedgerCheck(const std::string& dsn, int niceness, Uuid instance)
+{
+    jobs::DatabaseTask::Options options{.name = "books", .period = kLook, .dsn = dsn, .niceness = niceness};
+    options.settings = checkSettings();
+    options.cancelsAtShutdown = true;
+    return std::make_unique<jobs::DatabaseTask>(options, std::bind_front(checkLedger, instance, std::int64_t{0}));
 }
 
 } // namespace tekil::engine

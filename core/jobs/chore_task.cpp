@@ -4,8 +4,8 @@
 namespace tekil::jobs {
 
 ChoreTask::ChoreTask(std::string name, std::chrono::milliseconds period, ChoreLane& lane, DatabaseWork work)
-    : PeriodicTask({.name = std::move(name), .period = period}, [this] { return enqueue(); }), m_lane(lane),
-      m_chore(std::move(work))
+    : PeriodicTask({.name = std::move(name), .period = period, .scheduler = timers()}, [this] { return enqueue(); }),
+      m_lane(lane), m_chore(std::move(work))
 {
 }
 

@@ -6,7 +6,9 @@
 
 namespace tekil::jobs {
 
-ConnectionPool::ConnectionPool(const std::string& dsn, const db::ConnectionSettings& settings, std::size_t size)
+ConnectionPool::ConnectionPool(const std::string& dsn, const db::ConnectionSettings& settings, std::size_t size,
+                               int niceness)
+    : scheduler(std::make_shared<Scheduler>("background", size, niceness))
 {
     while (m_slots.size() < size)
         m_free.push_back(&m_slots.emplace_back(dsn, settings));

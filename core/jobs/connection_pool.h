@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/jobs/job_connection.h"
+#include "core/jobs/scheduler.h"
 
 #include <condition_variable>
 #include <deque>
@@ -14,7 +15,9 @@ class ConnectionPool {
 public:
     using Work = std::function<Result<void>(db::Connection&)>;
 
-    ConnectionPool(const std::string& dsn, const db::ConnectionSettings& settings, std::size_t size);
+    ConnectionPool(const std::string& dsn, const db::ConnectionSettings& settings, std::size_t size, int niceness = 0);
+
+    const std::shared_ptr<Scheduler> scheduler; // for its tasks: a thread for each connection
 
     // Waits for a free connection and runs the work, which must leave no session state behind. The wait ends with
     // Draining when `givesUp` returns true. From any thread.

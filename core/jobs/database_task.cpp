@@ -8,7 +8,8 @@ DatabaseTask::DatabaseTask(const Options& options, DatabaseWork work)
                     .niceness = options.niceness,
                     .startsAtOnce = true,
                     .onHold = [this] { cancel(); },
-                    .interrupt = [this] { cancel(); }},
+                    .interrupt = [this] { cancel(); },
+                    .scheduler = options.shared != nullptr ? options.shared->scheduler : nullptr},
                    [this, shared = options.shared, work = std::move(work)] {
                        return (shared != nullptr ? *shared : m_own)
                            .use([&](db::Connection& connection) { return reschedule(work(connection)); },

@@ -18,7 +18,7 @@ public:
         int niceness = 0;
         std::optional<db::ConnectionSettings> settings = {}; // of its own connection; batchSettings() by default
         bool cancelsAtShutdown = false; // for statements on its own connection that are too long to wait for
-        ConnectionPool* shared = nullptr; // instead of its own connection; it must outlive the task
+        ConnectionPool* shared = nullptr; // instead of its own connection and thread; it must outlive the task
     };
 
     // The first run is at start().

@@ -16,7 +16,10 @@ constexpr std::size_t kThreadNameLength = 15;
 
 } // namespace
 
-PeriodicTask::PeriodicTask(Options options, Work work) : m_options(std::move(options)), m_work(std::move(work))
+PeriodicTask::PeriodicTask(Options options, Work work)
+    : m_options(std::move(options)), m_work(std::move(work)),
+      m_scheduler(m_options.scheduler ? m_options.scheduler
+                                      : std::make_shared<Scheduler>(m_options.name, 1, m_options.niceness))
 {
     TEKIL_CHECK(m_options.period.count() > 0);
 }
@@ -28,16 +31,20 @@ PeriodicTask::~PeriodicTask()
 
 void PeriodicTask::start()
 {
-    TEKIL_CHECK(!m_thread.joinable());
     runIn(m_options.startsAtOnce ? std::chrono::milliseconds(0) : m_options.period);
-    m_thread = std::thread([this] { run(); });
+    const std::lock_guard lock(m_scheduler->m_mutex);
+    if (!m_stopping)
+        m_scheduler->m_tasks.push_back(this);
+    if (m_scheduler->m_threads.size() < m_scheduler->m_most)
+        m_scheduler->m_threads.emplace_back(&Scheduler::serve, m_scheduler.get());
+    m_scheduler->m_changed.notify_all();
 }
 
 void PeriodicTask::runIn(std::chrono::nanoseconds delay)
 {
-    const std::lock_guard lock(m_mutex);
+    const std::lock_guard lock(m_scheduler->m_mutex);
     m_due = std::chrono::steady_clock::now() + delay;
-    m_changed.notify_all();
+    m_scheduler->m_changed.notify_all();
 }
 
 Result<void> PeriodicTask::reschedule(const Result<NextRun>& next)
@@ -49,7 +56,7 @@ Result<void> PeriodicTask::reschedule(const Result<NextRun>& next)
 
 void PeriodicTask::logOutcome(const Result<void>& outcome, std::string& lastFailure)
 {
-    const std::lock_guard lock(m_mutex);
+    const std::lock_guard lock(m_scheduler->m_mutex);
     if (!outcome && outcome.error().detail != lastFailure && !m_stopping)
         spdlog::warn("{} task failed and will be retried: {}", m_options.name, outcome.error().detail);
     lastFailure = outcome ? std::string() : outcome.error().detail;
@@ -63,9 +70,9 @@ Result<void> PeriodicTask::step()
 
 void PeriodicTask::hold()
 {
-    std::unique_lock lock(m_mutex);
+    std::unique_lock lock(m_scheduler->m_mutex);
     const bool abandons = !std::exchange(m_stopping, true) && m_running;
-    m_changed.notify_all();
+    std::erase(m_scheduler->m_tasks, this);
     lock.unlock();
     if (abandons && m_options.onHold)
         m_options.onHold();
@@ -73,40 +80,63 @@ void PeriodicTask::hold()
 
 bool PeriodicTask::isHeld() const
 {
-    const std::lock_guard lock(m_mutex);
+    const std::lock_guard lock(m_scheduler->m_mutex);
     return m_stopping;
 }
 
 void PeriodicTask::stop()
 {
     hold();
-    std::unique_lock lock(m_mutex);
-    while (!m_changed.wait_for(lock, kInterruptAfter, [this] { return !m_running; }))
-        if (m_options.interrupt)
+    std::unique_lock lock(m_scheduler->m_mutex);
+    while (!m_scheduler->m_finished.wait_for(lock, kInterruptAfter, [this] { return !m_running; }))
+        if (m_options.interrupt) {
+            lock.unlock();
             m_options.interrupt();
-    lock.unlock();
-    if (m_thread.joinable())
-        m_thread.join();
+            lock.lock();
+        }
 }
 
-void PeriodicTask::run()
+std::shared_ptr<Scheduler> timers()
 {
-    pthread_setname_np(pthread_self(), m_options.name.substr(0, kThreadNameLength).c_str());
-    if (m_options.niceness != 0)
-        setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), m_options.niceness);
+    static const auto shared = std::make_shared<Scheduler>("timers", 1, 0);
+    return shared;
+}
+
+Scheduler::~Scheduler()
+{
     std::unique_lock lock(m_mutex);
-    while (!m_stopping) {
-        const auto due = m_due;
-        if (m_changed.wait_until(lock, due, [&] { return m_stopping || m_due != due; }))
+    m_isEnding = true;
+    m_changed.notify_all();
+    lock.unlock();
+    for (std::thread& thread : m_threads)
+        thread.join();
+}
+
+void Scheduler::serve()
+{
+    pthread_setname_np(pthread_self(), m_name.substr(0, kThreadNameLength).c_str());
+    if (m_niceness != 0)
+        setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), m_niceness);
+    for (std::unique_lock lock(m_mutex); !m_isEnding;) {
+        PeriodicTask* task = nullptr;
+        for (PeriodicTask* each : m_tasks)
+            if (!each->m_running && (task == nullptr || each->m_due < task->m_due))
+                task = each;
+        const auto now = std::chrono::steady_clock::now();
+        const auto due = task != nullptr ? task->m_due : now + std::chrono::hours(1);
+        if (task == nullptr || due > now) {
+            m_changed.wait_until(lock, due);
             continue;
-        m_running = true;
+        }
+        task->m_running = true;
         lock.unlock();
-        stepAndLog();
+        task->stepAndLog();
         lock.lock();
-        m_running = false;
+        task->m_running = false;
+        if (const auto period = task->m_options.period; task->m_due == due)
+            task->m_due += period * ((std::chrono::steady_clock::now() - due) / period + 1);
+        m_finished.notify_all();
         m_changed.notify_all();
-        if (m_due == due)
-            m_due += m_options.period * ((std::chrono::steady_clock::now() - due) / m_options.period + 1);
     }
 }
 

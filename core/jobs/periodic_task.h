@@ -1,20 +1,21 @@
-// Runs a function at a fixed rate on its own thread. Runs never overlap, and missed runs are not made up.
+// Runs a function at a fixed rate. Runs never overlap, and missed runs are not made up.
 #pragma once
 
 #include "core/base/result.h"
+#include "core/jobs/scheduler.h"
 
 #include <chrono>
-#include <condition_variable>
 #include <functional>
-#include <mutex>
+#include <memory>
 #include <optional>
-#include <string>
-#include <thread>
 
 namespace tekil::jobs {
 
 // The result of one run of a polling job: the delay before its next run, or nothing for the usual period.
 using NextRun = std::optional<std::chrono::nanoseconds>;
+
+// The one thread for tasks that never block.
+std::shared_ptr<Scheduler> timers();
 
 // A subclass whose work uses its own members calls stop() in its destructor.
 class PeriodicTask {
@@ -26,6 +27,7 @@ public:
         bool startsAtOnce = false; // otherwise the first run is one period after start()
         std::function<void()> onHold = {}; // called once if a run is under way, to abandon long work
         std::function<void()> interrupt = {}; // called by stop(), repeatedly, until a running step returns
+        std::shared_ptr<Scheduler> scheduler = {}; // without one, it gets its own thread
     };
     using Work = std::function<Result<void>()>;
 
@@ -44,7 +46,7 @@ public:
     // Starts no further run, and returns at once.
     void hold();
     bool isHeld() const;
-    // Holds the task and waits for its thread. Idempotent.
+    // Holds the task and waits for a running step. Idempotent.
     void stop();
 
 protected:
@@ -54,18 +56,16 @@ protected:
     void logOutcome(const Result<void>& outcome, std::string& lastFailure);
 
 private:
-    void run();
+    friend class Scheduler;
 
     const Options m_options;
     const Work m_work;
     std::mutex m_stepMutex;
-    mutable std::mutex m_mutex; // guards what follows
+    const std::shared_ptr<Scheduler> m_scheduler; // its mutex guards what follows
     std::chrono::steady_clock::time_point m_due;
     std::string m_lastFailure;
-    std::condition_variable m_changed;
     bool m_stopping = false;
     bool m_running = false;
-    std::thread m_thread;
 };
 
 } // namespace tekil::jobs

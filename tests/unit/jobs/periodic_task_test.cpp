@@ -34,6 +34,25 @@ private Q_SLOTS:
         QTRY_VERIFY(runs >= 3);
     }
 
+    void aTaskThatIsAlwaysDueSharesItsThread()
+    {
+        const auto scheduler = std::make_shared<jobs::Scheduler>("test", 1, 0);
+        std::atomic<std::thread::id> first, second;
+        jobs::PeriodicTask busy({.name = "busy", .startsAtOnce = true, .scheduler = scheduler}, [&] {
+            first = std::this_thread::get_id();
+            busy.wake();
+            return Result<void>();
+        });
+        jobs::PeriodicTask other({.name = "other", .period = 1ms, .scheduler = scheduler}, [&] {
+            second = std::this_thread::get_id();
+            return Result<void>();
+        });
+        busy.start();
+        other.start();
+        QTRY_VERIFY(second.load() != std::thread::id());
+        QVERIFY(first.load() == second.load());
+    }
+
     void stopInterruptsABlockedStep()
     {
         std::counting_semaphore<> interrupts(0);
