@@ -1,6 +1,7 @@
 #include "core/messages/webhook_sender.h"
 
 #include "core/base/fault.h"
+#include "core/db/arguments.h"
 #include "core/messages/webhook_signature.h"
 #include "core/operations/batch.h"
 #include "core/operations/saved_method.h"
@@ -18,6 +19,8 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr int kPlacesPerEndpoint = 32;
+// A busy endpoint earns one of these with each delivery, and loses them at its first failure.
+constexpr int kExtraPlaces = 192;
 // With this many requests in flight, every endpoint still keeps a few places.
 constexpr std::size_t kCrowded = 256;
 constexpr int kPlacesWhenCrowded = 4;
@@ -91,6 +94,8 @@ Result<void> WebhookSender::startDue(db::Connection& connection)
     std::map<std::int64_t, std::int32_t> inFlight;
     for (const auto& [ticket, attempt] : m_attempts)
         ++inFlight[attempt.merchantId];
+    for (const auto& [merchant, places] : m_extraPlaces)
+        inFlight[merchant] -= std::min(places, kExtraPlaces / static_cast<int>(m_extraPlaces.size()));
     std::vector<std::int64_t> merchants;
     std::vector<std::int32_t> counts;
     for (const auto& [merchant, count] : inFlight) {
@@ -110,6 +115,10 @@ Result<void> WebhookSender::startDue(db::Connection& connection)
             .number = static_cast<std::int32_t>(rows->int64(row, Number)),
             .merchantId = rows->int64(row, Merchant),
             .endpointRevision = rows->int64(row, Revision)};
+    const auto earned = std::exchange(m_extraPlaces, {}); // an idle endpoint keeps none
+    for (const auto& [ticket, attempt] : m_attempts)
+        if (const auto found = earned.find(attempt.merchantId); found != earned.end())
+            m_extraPlaces.insert(*found);
     return {};
 }
 
@@ -135,33 +144,26 @@ Result<void> WebhookSender::record(db::Connection& connection)
 {
     if (m_finished.empty())
         return {};
-    std::vector<Uuid> paymentIds;
-    std::vector<std::int32_t> sequences, numbers;
-    std::vector<std::optional<std::int64_t>> statuses;
-    std::vector<std::optional<std::string>> errors;
-    std::vector<std::int64_t> waits;
+    std::vector<db::Arguments> items;
     for (const WebhookResult& result : m_finished) {
         const Attempt& attempt = m_attempts.at(result.ticket);
-        paymentIds.push_back(attempt.payment);
-        sequences.push_back(attempt.sequence);
-        numbers.push_back(attempt.number);
-        statuses.push_back(result.httpStatus);
-        errors.push_back(result.error);
-        waits.push_back(result.retryAfter.count());
+        db::Arguments& item = items.emplace_back().set("payment", attempt.payment).set("sequence", attempt.sequence);
+        item.set("attempt", attempt.number).set("http_status", result.httpStatus).set("error", result.error);
+        item.set("retry_after", result.retryAfter.count()).set("instance", m_instance);
     }
     if (fault::at(fault::WebhookRecordBefore))
         return fault::away();
     if (auto disabled = disableGoneEndpoints(connection); !disabled)
         return disabled;
-    db::Params params;
-    params.add(paymentIds).add(sequences).add(numbers).add(statuses).add(errors).add(m_instance).add(waits);
-    const auto parked = connection.run(sql::messages::recordWebhooks, params);
+    const auto parked = db::runBatch(connection, sql::messages::recordWebhooks, items);
     if (!parked)
         return parked.error();
     for (int row = 0; row < parked->count(); ++row)
         spdlog::error("webhook {} is parked: {}", parked->text(row, 0), parked->text(row, 1));
-    for (const WebhookResult& result : m_finished)
-        m_attempts.erase(result.ticket);
+    for (const WebhookResult& result : m_finished) {
+        int& places = m_extraPlaces[m_attempts.extract(result.ticket).mapped().merchantId];
+        places = result.error ? 0 : std::min(places + 1, kExtraPlaces);
+    }
     m_finished.clear();
     m_nextPoll = {}; // places are free
     return {};

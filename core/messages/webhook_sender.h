@@ -40,6 +40,7 @@ private:
     const std::optional<SecretsKey> m_key;
     WebhookClient m_client;
     std::unordered_map<std::uint64_t, Attempt> m_attempts; // by ticket, until they are recorded
+    std::unordered_map<std::int64_t, int> m_extraPlaces; // by merchant
     std::vector<WebhookResult> m_finished;
     std::chrono::steady_clock::time_point m_nextPoll;
 };

@@ -1,9 +1,11 @@
 -- Records webhook attempts in their payments' timelines. One without an error is delivered. A failed one is retried after 2,
 -- 4, 8 s and so on, up to four hours and less up to a fifth at random, or parked; unless another attempt has begun since.
--- It waits at least its Retry-After ($7, in seconds). After a 410 it stays due, for when its endpoint is enabled again.
+-- It waits at least its Retry-After (:retry_after, in seconds). After a 410 it stays due, for when its endpoint is enabled again.
 -- Returns the parked ones.
+-- parameters: payment[] sequence[] attempt[] http_status[] error[] instance retry_after[]
 with input as (
-    select i.*, r.ctid from unnest($1::uuid[], $2::int[], $3::int[], $4::int[], $5::text[], $7::bigint[])
+    select i.*, r.ctid from unnest(:payment::uuid[], :sequence::int[], :attempt::int[], :http_status::int[], :error::text[],
+    :retry_after::bigint[])
         as i (operation_id, sequence, attempt, http_status, error, retry_after)
      cross join lateral (select x.ctid from tekil.webhook_delivery x
                           where x.operation_id = i.operation_id and x.sequence = i.sequence offset 0) r),
@@ -13,7 +15,8 @@ delivered as (
     returning i.*, d.kind, d.body, 'delivered'::text as outcome, null::timestamptz as next_at),
 failed as (
     update tekil.webhook_delivery d
-       set last_error = i.error, state = case when d.retry_until <= now() and i.http_status is distinct from 410 then 'parked' else 'pending' end,
+       set last_error = i.error, state = case when d.retry_until <= now() and i.http_status is distinct from 410 then 'parked' else
+       'pending' end,
            next_at = case when d.retry_until <= now() or i.http_status = 410 then now()
                           else greatest(now() + make_interval(secs => i.retry_after), least(d.retry_until,
                               now() + make_interval(secs => least(2 ^ least(d.tries, 14), 14400) * (1 - random() / 5)))) end
@@ -23,7 +26,7 @@ failed as (
               case when d.state = 'pending' and i.http_status is distinct from 410 then d.next_at end as next_at),
 events as (
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts)
-    select p.merchant_id, p.idempotency_key, a.operation_id, 'webhook', $6::uuid,
+    select p.merchant_id, p.idempotency_key, a.operation_id, 'webhook', :instance::uuid,
            jsonb_strip_nulls(jsonb_build_object('eventId', tekil.message_id(a.operation_id, a.sequence, a.kind, a.body),
                'type', tekil.message_type(a.kind), 'attempt', a.attempt, 'outcome', a.outcome, 'httpStatus', a.http_status,
                'error', a.error, 'nextAt', tekil.utc_text(a.next_at)))

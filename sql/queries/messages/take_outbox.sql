@@ -14,6 +14,6 @@ select m.operation_id, m.sequence, tekil.message_id(m.operation_id, m.sequence, 
            for update of o skip locked) m
  cross join lateral (
        select coalesce(m.body, (select case when m.kind = 'PaymentRequested' then t.requested
-                                            when t.is_staged then tekil.staged_json(m.operation_id, false) else t.response end
+                                            when t.is_staged then (select s.body from tekil.staged_text(m.operation_id, false) s) else t.response end
                                  from tekil.payment_text t where t.operation_id = m.operation_id)) as body offset 0) d
  order by m.next_at

@@ -245,6 +245,20 @@ private Q_SLOTS:
         QCOMPARE(hooks.count("webhook_delivery where tries > 0"), "32");
     }
 
+    void aBusyEndpointEarnsPlacesWithItsDeliveries()
+    {
+        Webhooks hooks;
+        WebhookReceiver receiver;
+        hooks.set(receiver.url());
+        for (int i = 0; i < 140; ++i)
+            hooks.complete();
+        hooks.drain();
+        QVERIFY(hooks.sendUntil([&] { return hooks.count("key_event where kind = 'webhook'") != "0"; }));
+        receiver.respondWith(WebhookReceiver::kNoResponse);
+        QVERIFY(hooks.sendUntil([&] { return std::stoi(hooks.count("webhook_delivery where tries > 0")) > 32; }));
+        QCOMPARE(hooks.count("webhook_delivery where last_error is not null"), "0");
+    }
+
     void silenceIsAFailedAttempt()
     {
         Webhooks hooks(500ms);
