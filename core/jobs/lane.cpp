@@ -21,6 +21,7 @@ constexpr std::chrono::milliseconds kLongestPause{500};
 // sooner, so that a row that stays locked does not hold back the others.
 constexpr int kMaxConflicts = 12;
 constexpr int kMaxConflictsTogether = 3;
+constexpr int kMaxLockTimeouts = 40; // of an item that is set aside: about 15 seconds
 // For fewer rows, planning again costs more than a poor plan.
 constexpr std::uint64_t kRowsBeforeReplanning = 64;
 
@@ -44,6 +45,7 @@ Result<void> LaneCore::connect()
     if (m_connection && m_connection->healthy())
         return {};
     m_unsettled = true;
+    m_lockWait.reset();
     if (m_connection) {
         if (const auto again = m_connection->reconnect(); !again)
             return again.error();
@@ -102,9 +104,25 @@ void LaneCore::countCarried(std::size_t rows)
         spdlog::debug("{}: cannot discard cached plans: {}", m_options.name, done.error().detail);
 }
 
-Result<void> LaneCore::persist(const Attempt& attempt, std::size_t rows)
+std::chrono::milliseconds LaneCore::usualLockWait() const
 {
-    const int maxConflicts = rows > 1 ? kMaxConflictsTogether : kMaxConflicts;
+    auto wait = m_options.lockWait; // doubled, so that the session's setting seldom changes
+    while (wait < kLongestPause && (wait < 4 * m_batchTime || m_stopping))
+        wait *= 2;
+    return wait;
+}
+
+std::optional<std::chrono::milliseconds> LaneCore::pauseAfter(int conflicts, const Error& error)
+{
+    if (conflicts > (error.sqlState == "55P03" ? kMaxLockTimeouts : kMaxConflicts))
+        return std::nullopt;
+    return jittered(std::min(kFirstPause * (1 << std::min(conflicts, 7)), kLongestPause));
+}
+
+Result<void> LaneCore::persist(const Attempt& attempt, std::size_t rows,
+                               std::optional<std::chrono::milliseconds> lockWait)
+{
+    const int maxConflicts = lockWait ? 0 : rows > 1 ? kMaxConflictsTogether : kMaxConflicts;
     std::chrono::milliseconds wait = kFirstPause;
     int conflicts = 0;
     while (true) {
@@ -113,12 +131,20 @@ Result<void> LaneCore::persist(const Attempt& attempt, std::size_t rows)
             noteConnection(done);
         if (done && m_unsettled && m_options.settle)
             done = m_options.settle(*m_connection);
+        if (done && lockWait && lockWait != m_lockWait) {
+            const auto set = m_connection->run(sql::db::lockTimeout, db::Params().add(lockWait->count()),
+                                               db::Mode::Reads);
+            done = set ? Result<void>() : set.error();
+            m_lockWait = set ? lockWait : std::nullopt;
+        }
+        const auto began = bootTime();
         if (done) {
             m_connected = true;
             m_unsettled = false;
             done = attempt(*m_connection);
         }
         if (done) {
+            m_batchTime += (bootTime() - began - m_batchTime) / 8;
             m_awaySince.reset();
             return done;
         }

@@ -10,14 +10,14 @@ class LaneGroup {
 public:
     // The second lane of "finish" is named "finish 2".
     LaneGroup(const LaneOptions& options, std::size_t workers, const Lane<Item>::Run& run,
-              const Lane<Item>::Refuse& refuse)
+              const Lane<Item>::Refuse& refuse, const Lane<Item>::Place& place = {})
     {
         TEKIL_CHECK(workers > 0);
         for (std::size_t worker = 1; worker <= workers; ++worker) {
             LaneOptions own = options;
             if (worker > 1)
                 own.name += " " + std::to_string(worker);
-            m_lanes.push_back(std::make_unique<Lane<Item>>(std::move(own), run, refuse));
+            m_lanes.push_back(std::make_unique<Lane<Item>>(std::move(own), run, refuse, place));
         }
     }
 
