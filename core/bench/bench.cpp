@@ -42,6 +42,7 @@ constexpr std::array kMeasurements{
     Measurement{"sampling", "the metric sampler's share of all CPU time under full load", measureSampling, false},
     Measurement{"checkouts", "throughput of charges with and without --payments open checkouts", measureCheckouts,
                 false},
+    Measurement{"shop", "a mix of checkouts, card charges, captures and refunds, with webhooks", measureShop, false},
     Measurement{"captures", "--payments checkouts, each approved by its customer and then captured", measureCaptures,
                 false},
     Measurement{"refunds", "a partial refund of each of --payments payments", measureRefunds, false},

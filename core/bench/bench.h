@@ -47,6 +47,7 @@ Result<void> measureHot(const Options& options, Report& report);
 Result<void> measureSettlement(const Options& options, Report& report);
 Result<void> measureSampling(const Options& options, Report& report);
 Result<void> measureCheckouts(const Options& options, Report& report);
+Result<void> measureShop(const Options& options, Report& report);
 Result<void> measureCaptures(const Options& options, Report& report);
 Result<void> measureRefunds(const Options& options, Report& report);
 Result<void> measureTransfers(const Options& options, Report& report);

@@ -3,6 +3,7 @@
 #include "core/bench/bench.h"
 #include "core/bench/interrupt.h"
 #include "core/bench/payment_writer.h"
+#include "core/http/server.h"
 #include "sql_bench.h"
 
 #include <algorithm>
@@ -17,7 +18,9 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::int64_t kCheckouts = 2'000, kRefunds = 3'000, kTransfers = 10'000;
 constexpr std::int64_t kWave = 500; // checkouts at a time, which bounds the events that the bank sends at once
-constexpr std::size_t kConnections = 64;
+constexpr std::size_t kConnections = 64, kShopConnections = 128;
+constexpr auto kCheckout = R"("capture":"manual","checkout":{"returnUrl":"https://shop.example/back"})";
+constexpr auto kCard = R"("paymentMethod":{"token":"pm_1"},"customerId":"C-1","metadata":{"channel":"web"})";
 constexpr std::int64_t kWalletMinor = 1'000'000'000'000;
 
 enum class Operation : std::uint8_t { Payment, Refund, Transfer }; // the columns of completed_operations.sql
@@ -119,21 +122,26 @@ struct Checkouts {
     Step create{.status = 202}, approve{.status = 303}, capture{.status = 201};
     std::chrono::nanoseconds authorizing{}; // from the first approval until every payment is Authorized
 
-    Result<void> runWave(Site& site, const Options& options, PaymentWriter& writer, std::int64_t count)
+    // Customers approve the open pages. Returns the payments once their events have been applied.
+    Result<db::Rows> authorize(Site& site, const Options& options, std::int64_t count)
     {
-        const auto created = create.run(site.engine(), options, count, [&writer](std::uint64_t, std::string& out) {
-            writer.write(out, R"("capture":"manual","checkout":{"returnUrl":"https://shop.example/back"})");
-        });
-        const auto open = created ? awaitStatus(site, "AwaitingCustomer", count) : created.error();
+        const auto open = awaitStatus(site, "AwaitingCustomer", count);
         if (!open)
             return open.error();
-        const auto began = Clock::now();
         const auto approved = approve.run(site.bank(), options, count, [&open](std::uint64_t number, std::string& out) {
             out.append("POST ").append(open->text(static_cast<int>(number), 2));
             out += " HTTP/1.1\r\nHost: bench\r\nContent-Type: application/x-www-form-urlencoded\r\n"
                    "Content-Length: 14\r\n\r\naction=approve";
         });
-        const auto held = approved ? awaitStatus(site, "Authorized", count) : approved.error();
+        return approved ? awaitStatus(site, "Authorized", count) : approved.error();
+    }
+
+    Result<void> runWave(Site& site, const Options& options, PaymentWriter& writer, std::int64_t count)
+    {
+        const auto created = create.run(site.engine(), options, count,
+                                        [&writer](std::uint64_t, std::string& out) { writer.write(out, kCheckout); });
+        const auto began = Clock::now();
+        const auto held = created ? authorize(site, options, count) : created.error();
         if (!held)
             return held.error();
         authorizing += Clock::now() - began;
@@ -141,7 +149,70 @@ struct Checkouts {
     }
 };
 
+// A wave interleaves checkouts, card charges, the captures of the wave before, and refunds of a fifth of the one before
+// that.
+Result<void> runShop(Site& site, const Options& options, Report& report)
+{
+    const int wave = static_cast<int>(options.payments > 0 ? options.payments : kWave);
+    PaymentWriter writer(site);
+    db::Rows held, captured;
+    std::vector<std::uint32_t> latenciesUs;
+    const auto began = Clock::now();
+    for (int round = 0; round < (options.rounds > 0 ? options.rounds : 20); ++round) {
+        std::vector<std::string> requests;
+        for (int row = 0; row < wave; ++row) {
+            writer.write(requests.emplace_back(), kCheckout);
+            writer.write(requests.emplace_back(), kCard);
+            if (round > 0)
+                forEachPayment(site, writer, held, "/capture", "{}")(row, requests.emplace_back());
+            if (round > 1 && row % 5 == 0)
+                forEachPayment(site, writer, captured, "/refunds", R"({"amount":"0.50"})")(row,
+                                                                                           requests.emplace_back());
+        }
+        auto load = runLoad(
+            {.to = site.engine(),
+             .connections = options.connections > 0 ? options.connections : kShopConnections,
+             .atMost = requests.size(),
+             .write = [&requests](std::uint64_t number, std::string& out) { out += requests[number]; }});
+        auto authorized = load ? Checkouts().authorize(site, options, wave) : load.error();
+        if (!authorized)
+            return authorized.error();
+        if (load->of(201) + load->of(202) + load->of(402) != requests.size())
+            report.refuse("a request was refused");
+        for (const auto& [status, each] : load->latenciesUs)
+            latenciesUs.insert(latenciesUs.end(), each.begin(), each.end());
+        captured = std::exchange(held, *std::move(authorized));
+    }
+    auto delivered = site.awaitNoBacklog();
+    Step{.elapsed = Clock::now() - began, .latenciesUs = latenciesUs}.addTo(report, "requests", "merchants' requests");
+    return delivered;
+}
+
 } // namespace
+
+Result<void> measureShop(const Options& options, Report& report)
+{
+    std::atomic<std::int64_t> webhooks = 0;
+    http::Loop loop({.name = "shop", .threads = 1});
+    const auto receive = [&webhooks](const http::Request&, const http::Responder& responder) {
+        ++webhooks;
+        responder.answer(http::jsonResponse(200, "{}"));
+    };
+    const auto shop = http::Server::start(loop, {.handler = receive});
+    const auto opened = shop ? openSite(options) : shop.error();
+    if (!opened)
+        return opened.error();
+    Site& site = **opened;
+    db::Params params;
+    auto set = site.owner().run(sql::bench::site::allowRefunds, params.add(site.parties().provider));
+    set = set ? site.owner().run(sql::bench::site::addWebhooks, params.add((*shop)->url())) : set.error();
+    auto done = set ? startWithEvents(site) : set.error();
+    done = done ? site.scriptBank(R"({"rules":[{"when":{"kind":"charge","everyNth":10},"do":"decline"}]})") : done;
+    done = done ? runShop(site, options, report) : done;
+    loop.stop();
+    report.figure("webhooks", "webhooks delivered", webhooks.load());
+    return done ? conclude(site, report) : done;
+}
 
 Result<void> measureCaptures(const Options& options, Report& report)
 {

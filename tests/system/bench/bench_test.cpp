@@ -139,6 +139,7 @@ void BenchTest::aScenarioReportsItsFigure_data()
         return;
     QTest::newRow("storm") << "storm" << "keys";
     QTest::newRow("checkouts") << "checkouts --payments 20 --rounds 1" << "openCheckouts";
+    QTest::newRow("shop") << "shop --payments 20 --rounds 3" << "requestsPerSecond";
     QTest::newRow("captures") << "captures --payments 20" << "capturesPerSecond";
     QTest::newRow("transfers") << "transfers --payments 20" << "transfersPerSecond";
     QTest::newRow("soak") << "soak --rate 100 --rounds 2" << "postgresMemoryIn2";
