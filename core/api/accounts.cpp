@@ -45,12 +45,9 @@ Result<void> createAccount(const Context& context)
     const auto account = payments::readAccountRequest(context.request.body);
     if (!account)
         return account.error();
-    if (context.services.pipeline.halted())
-        return Error{ErrorCode::DatabaseUnavailable, "the database has lost committed data"};
-    return context.onDatabase([key = context.key(), request = *account, id = Uuid::next()](
-                                  db::Connection& connection, const Exchange& exchange) -> Result<void> {
-        return openWallet(connection, exchange, key, id, request);
-    });
+    return context.write(
+        {[exchange = context.exchange, key = context.key(), request = *account, id = Uuid::next()](
+             db::Connection& connection) { return openWallet(connection, exchange, key, id, request); }});
 }
 
 Result<void> getAccount(const Context& context)

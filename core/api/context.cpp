@@ -1,15 +1,17 @@
 #include "core/api/context.h"
 
 #include "core/base/fault.h"
+#include "sql_queries.h"
 
 namespace tekil::api {
 
 namespace {
 
-jobs::Chore choreOf(std::function<Result<void>(db::Connection&, const Exchange&)> work, const Exchange& exchange)
+jobs::Chore choreOf(jobs::Chore chore, const Exchange& exchange)
 {
-    return {[work = std::move(work), exchange](db::Connection& connection) { return work(connection, exchange); },
-            [exchange](const Error& error) { exchange.refuse(error); }};
+    chore.failed = [exchange](const Error& error) { exchange.refuse(error); };
+    chore.placement.owner = exchange.merchant.id;
+    return chore;
 }
 
 Result<void> checkQueued(bool isQueued)
@@ -33,24 +35,37 @@ operations::OnResponse Context::onResponse(std::string collection) const
     };
 }
 
-Result<void> Context::onDatabase(std::function<Result<void>(db::Connection&, const Exchange&)> work) const
+Result<void> Context::read(jobs::Chore chore) const
 {
-    return checkQueued(services.pipeline.pushLookUp(choreOf(std::move(work), exchange)));
+    return checkQueued(services.pipeline.pushLookUp(choreOf(std::move(chore), exchange)));
 }
 
-Result<void> Context::onStoredPayment(std::function<Result<void>(db::Connection&, const Exchange&)> work) const
+Result<void> Context::write(jobs::Chore chore) const
 {
-    return onDatabase([work = std::move(work)](db::Connection& connection, const Exchange& pending) -> Result<void> {
-        if (!pending.pipeline.halted())
-            return work(connection, pending);
-        pending.refuse({ErrorCode::DatabaseUnavailable, "the database has lost committed data"});
-        return {};
-    });
+    return checkQueued(services.pipeline.pushTransfer(choreOf(std::move(chore), exchange)));
+}
+
+Result<void> Context::submit(const payments::FollowUp& followUp, const operations::OnResponse& respond) const
+{
+    const auto onRow = [=, patience = wait(), &pipeline = services.pipeline](auto&, const db::Rows& rows, int row) {
+        auto found = followUp.resolve(rows, row);
+        if (const auto intact = pipeline.checkIntact(); !intact) { // no 404 for a payment whose commit was lost
+            respond({.error = intact.error()});
+        } else if (auto* submission = std::get_if<operations::Submission>(&found)) {
+            submission->wait = patience;
+            submission->onResponse = respond;
+            pipeline.submit(std::move(*submission));
+        } else {
+            respond(std::get<operations::Response>(found));
+        }
+        return Result<void>();
+    };
+    return read({.query = {&sql::payments::target, followUp.arguments(), db::Mode::Reads, onRow}});
 }
 
 Result<void> Context::sendObject(const sql::Statement& statement, const db::Params& params, const Error& missing) const
 {
-    return onDatabase([=](db::Connection& connection, const Exchange& pending) -> Result<void> {
+    return read({[=, pending = exchange](db::Connection& connection) -> Result<void> {
         const auto rows = connection.run(statement, params, db::Mode::Reads);
         if (!rows)
             return rows.error();
@@ -58,7 +73,7 @@ Result<void> Context::sendObject(const sql::Statement& statement, const db::Para
             return missing;
         pending.reply(http::jsonResponse(200, std::string(rows->text(0, 0))));
         return {};
-    });
+    }});
 }
 
 Result<void> Context::sendById(const sql::Statement& statement, std::string_view parameter, std::string_view noun) const
@@ -70,7 +85,7 @@ Result<void> Context::sendById(const sql::Statement& statement, std::string_view
 Result<void> Context::sendPage(const sql::Statement& statement, const db::Params& params, const Page& page,
                                const Error& missing) const
 {
-    const auto send = [=](db::Connection& connection, const Exchange& pending) -> Result<void> {
+    const auto send = [=, pending = exchange](db::Connection& connection) -> Result<void> {
         auto body = listOf(connection.run(statement, params, db::Mode::Reads), page, missing,
                            pending.pipeline.context().options.secretsKey);
         if (!body)
@@ -78,7 +93,7 @@ Result<void> Context::sendPage(const sql::Statement& statement, const db::Params
         pending.reply(http::jsonResponse(200, *std::move(body)));
         return {};
     };
-    return checkQueued(services.pipeline.pushList(choreOf(send, exchange)));
+    return checkQueued(services.pipeline.pushList(choreOf({send}, exchange)));
 }
 
 Error noSuch(std::string_view noun)

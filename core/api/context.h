@@ -6,6 +6,7 @@
 #include "core/api/prefer.h"
 #include "core/api/routes.h"
 #include "core/operations/pipeline.h"
+#include "core/payments/follow_up.h"
 
 namespace tekil::cache {
 class ResponseCache;
@@ -35,10 +36,11 @@ struct Context {
     std::chrono::milliseconds wait() const { return readWait(request.headers.values("Prefer")); }
     operations::OnResponse onResponse(std::string collection) const;
 
-    // Queues work on the lookup connection. The work responds, or returns the error to send.
-    Result<void> onDatabase(std::function<Result<void>(db::Connection&, const Exchange&)> work) const;
-    // The same for work that must not answer 404 for a payment whose commit was lost: it is 503 meanwhile.
-    Result<void> onStoredPayment(std::function<Result<void>(db::Connection&, const Exchange&)> work) const;
+    // Queue a read, or a write that needs no provider. The chore responds, or returns the error to send.
+    Result<void> read(jobs::Chore chore) const;
+    Result<void> write(jobs::Chore chore) const;
+    // Reads the payment, and submits the operation on it.
+    Result<void> submit(const payments::FollowUp& followUp, const operations::OnResponse& respond) const;
     // Responds with the JSON that the statement selects; with `missing` if it selects no row or null.
     Result<void> sendObject(const sql::Statement& statement, const db::Params& params, const Error& missing) const;
     // The same for a statement that takes the merchant and the UUID in this path parameter.

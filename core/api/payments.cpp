@@ -1,7 +1,6 @@
 #include "core/api/cached_payments.h"
 #include "core/api/handlers.h"
 #include "core/api/idempotency_key.h"
-#include "core/payments/step_submission.h"
 #include "sql_queries.h"
 
 namespace tekil::api {
@@ -39,17 +38,7 @@ Result<void> submitStep(const Context& context, OperationKind kind)
         response.operationId = id;
         send(std::move(response));
     };
-    return context.onStoredPayment([key = context.key(), id = *payment, request = *std::move(step),
-                                    wait = context.wait(),
-                                    respond](db::Connection& connection, const Exchange& exchange) -> Result<void> {
-        auto submission = payments::submissionOf(connection, exchange.merchant.id, key, id, request);
-        if (!submission)
-            return submission.error();
-        submission->wait = wait;
-        submission->onResponse = respond;
-        exchange.pipeline.submit(*std::move(submission));
-        return {};
-    });
+    return context.submit({context.merchantId(), context.key(), *payment, *std::move(step)}, respond);
 }
 
 // The address at which the merchant reached this engine. Empty if the Host header is not a plain host and port.
@@ -68,18 +57,17 @@ std::string originOf(const Context& context)
 // The engine's URL is stored with the claim, but is not hashed: a retry may arrive at another address.
 Result<void> submitCheckout(const Context& context, operations::Submission checkout)
 {
-    return context.onDatabase([checkout = std::move(checkout), origin = originOf(context)](
-                                  db::Connection& connection, const Exchange& exchange) -> Result<void> {
-        const auto rows = connection.run(
-            sql::stages::publicUrl, db::Params().add(checkout.merchantId).add(checkout.request.provider).add(origin),
-            db::Mode::Reads);
-        if (!rows)
-            return rows.error();
-        operations::Submission submission = checkout;
-        submission.request.checkout->engineUrl = rows->text(0, 0);
-        exchange.pipeline.submit(std::move(submission));
-        return {};
-    });
+    db::Arguments item;
+    item.set("merchant", checkout.merchantId)
+        .set("provider", checkout.request.provider)
+        .set("origin", originOf(context));
+    auto onRow = [checkout = std::move(checkout), &pipeline = context.services.pipeline](auto&, const db::Rows& rows,
+                                                                                         int row) mutable {
+        checkout.request.checkout->engineUrl = rows.text(row, 0);
+        pipeline.submit(std::move(checkout));
+        return Result<void>();
+    };
+    return context.read({.query = {&sql::stages::publicUrl, item, db::Mode::Reads, std::move(onRow)}});
 }
 
 } // namespace

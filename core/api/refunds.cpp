@@ -1,5 +1,4 @@
 #include "core/api/handlers.h"
-#include "core/refunds/refund_submission.h"
 #include "sql_queries.h"
 
 namespace tekil::api {
@@ -12,22 +11,8 @@ Result<void> createRefund(const Context& context)
     const auto payment = Uuid::fromText(context.path("{operationId}"));
     if (!payment)
         return noSuch("payment");
-    return context.onStoredPayment([key = context.key(), id = *payment, request = *std::move(refund),
-                                    wait = context.wait(),
-                                    respond = context.onResponse("/payments/" + payment->text() + "/refunds")](
-                                       db::Connection& connection, const Exchange& exchange) -> Result<void> {
-        auto found = refunds::submissionOf(connection, exchange.merchant.id, key, id, request);
-        if (!found)
-            return found.error();
-        if (auto* submission = std::get_if<operations::Submission>(&*found)) {
-            submission->wait = wait;
-            submission->onResponse = respond;
-            exchange.pipeline.submit(std::move(*submission));
-        } else {
-            respond(std::get<operations::Response>(*found));
-        }
-        return {};
-    });
+    return context.submit({context.merchantId(), context.key(), *payment, *std::move(refund)},
+                          context.onResponse("/payments/" + payment->text() + "/refunds"));
 }
 
 Result<void> getRefund(const Context& context)

@@ -11,16 +11,17 @@ Result<void> createTransfer(const Context& context)
         return request.error();
     const payments::Transfer transfer{
         .merchantId = context.merchantId(), .key = context.key(), .request = *std::move(request)};
-    return context.onStoredPayment([transfer, respond = context.onResponse("/transfers")](
-                                       db::Connection& connection, const Exchange& exchange) -> Result<void> {
-        auto response = payments::makeTransfer(connection, transfer, exchange.pipeline.context().options.instance);
-        if (!response)
-            return response.error();
-        if (response->kind == operations::Response::Kind::Final && !response->replayed)
-            exchange.pipeline.context().watch.rememberImmediate(transfer.id);
-        respond(*std::move(response));
-        return {};
-    });
+    operations::Context& engine = context.services.pipeline.context();
+    const auto onRow = [&engine, respond = context.onResponse("/transfers")](auto&, const db::Rows& rows, int row) {
+        const operations::Response response = payments::transferResponse(rows, row);
+        if (response.kind == operations::Response::Kind::Final && !response.replayed)
+            engine.watch.rememberImmediate(response.operationId);
+        respond(response);
+        return Result<void>();
+    };
+    return context.write(
+        {.query = {&sql::transfers::make, argumentsOf(transfer, engine.options.instance), db::Mode::Writes, onRow},
+         .placement = {.subject = std::hash<std::string>()(transfer.request.reference)}});
 }
 
 Result<void> getTransfer(const Context& context)

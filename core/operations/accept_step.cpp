@@ -11,19 +11,12 @@ namespace tekil::operations {
 
 namespace {
 
-// Of tekil.accept_operations.
+// Of operations.accept.
 enum Column : std::uint8_t { Id, Verdict, FirstOperation, Status, Body, SendBefore, RemainingUs, PaymentReference };
 
 Response wrongStatus(std::string detail)
 {
     return {.kind = Response::Kind::WrongStatus, .error = {ErrorCode::RequestInvalid, std::move(detail)}};
-}
-
-// A batch mixes only new payments. It goes by a staged one's kind if it has any.
-std::string_view kindOf(const Batch& batch)
-{
-    const auto other = std::ranges::find_if_not(batch, &Operation::isCharge);
-    return nameOf(other == batch.end() ? OperationKind::Charge : (*other)->request().kind);
 }
 
 // The refusals of the kinds' accept routines.
@@ -67,6 +60,9 @@ Result<void> AcceptStep::run(db::Connection& connection, Batch& batch)
     if (fault::at(fault::AcceptBefore) || (sends && fault::at(fault::AttemptBefore)))
         return fault::away();
     const auto rows = accept(connection, batch);
+    if (!rows && rows.error().code == ErrorCode::SerializationFailed)
+        for (const OperationPtr& operation : batch)
+            operation->call.slot.reset(); // others need the provider's connections while these are set aside
     if (!rows)
         return rows.error();
     if (fault::at(fault::AcceptAfter) || (sends && fault::at(fault::AttemptAfter)))
@@ -125,28 +121,27 @@ void AcceptStep::takeReadySlot(Operation& operation) const
 Result<db::Rows> AcceptStep::accept(db::Connection& connection, const Batch& batch) const
 {
     const Options& options = m_context.options;
-    const std::string_view kind = kindOf(batch);
-    db::Params params = idsAndEpochs(batch);
-    params.add(options.instance);
+    const bool onlyPayments = std::ranges::all_of(batch, &Operation::isNewPayment);
     if (options.queuesPayments) {
         std::vector<Uuid> queued;
         for (const OperationPtr& operation : batch)
             if (isQueued(*operation))
                 queued.push_back(operation->id);
-        return connection.run(sql::operations::acceptQueued,
-                              params.add(queued).add(milliseconds(options.lease)).add(kind));
+        db::Params params = idsAndEpochs(batch);
+        params.add(options.instance).add(queued).add(milliseconds(options.lease)).add(onlyPayments ? "payment" : "any");
+        return connection.run(sql::operations::acceptQueued, params);
     }
-    std::vector<std::optional<std::string>> bodies;
-    std::vector<std::optional<std::int64_t>> versions;
+    std::vector<db::Arguments> items;
     for (const OperationPtr& operation : batch) {
         const bool sends = operation->call.slot && !m_context.halted();
-        bodies.push_back(sends ? std::optional(operation->call.body) : std::nullopt);
-        versions.push_back(sends ? std::optional(operation->call.version) : std::nullopt);
+        db::Arguments& item = items.emplace_back().set("id", operation->id).set("epoch", operation->epoch);
+        item.set("body", sends ? std::optional<std::string_view>(operation->call.body) : std::nullopt);
+        item.set("provider_version", sends ? std::optional(operation->call.version) : std::nullopt);
     }
-    params.add(options.hasSubscribers()).add(bodies).add(versions).add(milliseconds(options.lease));
-    params.add(providers::kSendMargin);
-    return kind == nameOf(OperationKind::Charge) ? connection.run(sql::payments::acceptCharges, params)
-                                                 : connection.run(sql::operations::accept, params.add(kind));
+    items[0].set("instance", options.instance).set("announce", options.hasSubscribers());
+    items[0].set("lease", milliseconds(options.lease)).set("margin", providers::kSendMargin);
+    items[0].set("only_payments", onlyPayments);
+    return db::runBatch(connection, sql::operations::accept, items);
 }
 
 void AcceptStep::accepted(const OperationPtr& operation, const db::Rows& rows, int row, std::chrono::nanoseconds began)

@@ -1,5 +1,5 @@
-// The second step: the kind's accept routine checks and reserves. If a provider connection is ready, a charge's first
-// attempt commits with it. A batch holds one kind.
+// The second step: tekil.accept_claims checks and reserves. If a provider connection is ready, a charge's first
+// attempt commits with it.
 #pragma once
 
 #include "core/operations/context.h"

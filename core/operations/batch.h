@@ -1,6 +1,7 @@
 // What the steps of the pipeline share: putting rows back to their operations, and arrays of a batch.
 #pragma once
 
+#include "core/db/arguments.h"
 #include "core/db/connection.h"
 #include "core/operations/operation.h"
 

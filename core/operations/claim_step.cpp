@@ -31,38 +31,11 @@ enum Column : std::uint8_t {
     IsPaused
 };
 
-template <class Value, class Get>
-std::vector<Value> ofRequests(const Batch& batch, Get get)
-{
-    return column<Value>(batch, [&get](const Operation& operation) { return std::invoke(get, operation.request()); });
-}
-
-template <class Value>
-std::vector<Value> ofSubmissions(const Batch& batch, Value Submission::* member)
-{
-    return column<Value>(batch, [member](const Operation& operation) { return operation.submission().*member; });
-}
-
-std::int64_t amountOf(const Request& request)
-{
-    return request.amount.minor();
-}
-
-std::string currencyOf(const Request& request)
-{
-    return std::string(request.amount.currency().code());
-}
-
 Number accountOf(const Request& request)
 {
     if (request.kind == OperationKind::Withdrawal) // its accept checks the account
         return 0;
     return request.paysByCard() ? request.creditAccountId.value_or(0) : request.accountId;
-}
-
-Text checkoutOf(const Request& request)
-{
-    return request.checkout ? Text(request.checkout->json()) : std::nullopt;
 }
 
 // What a generic provider must have declared, separated by commas.
@@ -75,17 +48,26 @@ Text featuresOf(const Request& request)
     return request.kind == OperationKind::Authorization ? Text("authorize") : std::nullopt;
 }
 
+// Those that the claim and its read-back share.
+db::Arguments argumentsOf(const Submission& submission)
+{
+    const Request& request = submission.request;
+    db::Arguments item;
+    item.set("merchant", submission.merchantId).set("key", submission.key).set("hash", submission.hash);
+    item.set("hash_version", kHashVersion).set("provider", request.provider).set("features", featuresOf(request));
+    item.set("amount", request.amount.minor()).set("currency", request.amount.currency().code());
+    item.set("invoice", request.invoiceId).set("payment", request.paymentId);
+    return item;
+}
+
 Result<db::Rows> readBack(db::Connection& connection, const Batch& batch)
 {
-    db::Params params;
-    params.add(ofSubmissions(batch, &Submission::merchantId)).add(ofSubmissions(batch, &Submission::key));
-    params.add(ofRequests<Number>(batch, accountOf)).add(ofRequests<Text>(batch, &Request::provider));
-    params.add(ofRequests<std::int64_t>(batch, amountOf)).add(ofRequests<std::string>(batch, currencyOf));
-    params.add(ofRequests<std::string>(batch, &Request::invoiceId));
-    params.add(ofRequests<std::optional<Uuid>>(batch, &Request::paymentId));
-    params.add(ofSubmissions(batch, &Submission::hash)).add(kHashVersion);
-    params.add(ofRequests<bool>(batch, &Request::paysByCard)).add(ofRequests<Text>(batch, featuresOf));
-    auto rows = connection.run(sql::operations::readBack, params, db::Mode::Reads);
+    std::vector<db::Arguments> items;
+    for (const OperationPtr& operation : batch) {
+        db::Arguments& item = items.emplace_back(argumentsOf(operation->submission()));
+        item.set("account", accountOf(operation->request())).set("by_card", operation->request().paysByCard());
+    }
+    auto rows = db::runBatch(connection, sql::operations::readBack, items, db::Mode::Reads);
     TEKIL_CHECK(!rows || std::cmp_equal(rows->count(), batch.size()));
     return rows;
 }
@@ -95,36 +77,26 @@ Result<db::Rows> readBack(db::Connection& connection, const Batch& batch)
 Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const Options& options,
                            const std::optional<std::vector<std::int64_t>>& closedProviders)
 {
-    const auto encrypted = [&](providers::TextFields Request::* member) {
-        return ofRequests<Text>(batch, [&](const Request& request) {
-            const Text json = (request.*member).json();
-            return json && options.secretsKey ? options.secretsKey->encryptToken(*json) : json;
-        });
+    const auto encrypted = [&](const providers::TextFields& fields) {
+        const Text json = fields.json();
+        return json && options.secretsKey ? options.secretsKey->encryptToken(*json) : json;
     };
-    const auto typeOf = [](const Request& request) {
-        return request.paymentType.value_or(std::string(kDefaultPaymentType));
-    };
-    const auto refusingKinds = [](const Operation& operation) { return providers::refusingKinds(operation.subject()); };
-    db::Params params;
-    params.add(ofSubmissions(batch, &Submission::merchantId)).add(ofSubmissions(batch, &Submission::key));
-    params.add(column<Uuid>(batch, &Operation::id)).add(ofSubmissions(batch, &Submission::hash));
-    params.add(ofRequests<Number>(batch, &Request::accountId)).add(ofRequests<Text>(batch, &Request::provider));
-    params.add(ofRequests<Text>(batch, &Request::customerId)).add(ofRequests<std::string>(batch, typeOf));
-    params.add(ofRequests<std::string>(batch, &Request::invoiceId));
-    params.add(ofRequests<bool>(batch, &Request::invoiceIsNumber)).add(ofRequests<std::int64_t>(batch, amountOf));
-    params.add(ofRequests<std::string>(batch, currencyOf)).add(ofRequests<Text>(batch, &Request::description));
-    params.add(kHashVersion).add(options.instance).add(milliseconds(options.lease));
-    if (closedProviders)
-        params.add(*closedProviders);
-    else
-        params.addNull();
-    params.add(encrypted(&Request::method)).add(encrypted(&Request::buyer));
-    params.add(ofRequests<Number>(batch, &Request::creditAccountId)).add(column<std::string>(batch, refusingKinds));
-    params.add(ofRequests<std::string_view>(batch, [](const Request& request) { return nameOf(request.kind); }));
-    params.add(ofRequests<std::optional<Uuid>>(batch, &Request::paymentId));
-    params.add(ofRequests<Text>(batch, checkoutOf)).add(ofRequests<Text>(batch, featuresOf));
-    params.add(ofRequests<Text>(batch, &Request::destination)).add(ofRequests<Text>(batch, &Request::metadata));
-    return connection.run(sql::operations::claim, params);
+    std::vector<db::Arguments> items;
+    for (const OperationPtr& operation : batch) {
+        const Request& request = operation->request();
+        db::Arguments& item = items.emplace_back(argumentsOf(operation->submission()));
+        item.set("id", operation->id).set("kind", nameOf(request.kind)).set("is_number", request.invoiceIsNumber);
+        item.set("account", request.accountId).set("credit_account", request.creditAccountId);
+        item.set("type", request.paymentType.value_or(std::string(kDefaultPaymentType)));
+        item.set("customer", request.customerId).set("description", request.description);
+        item.set("method", encrypted(request.method)).set("buyer", encrypted(request.buyer));
+        item.set("checkout", request.checkout ? Text(request.checkout->json()) : std::nullopt);
+        item.set("destination", request.destination).set("metadata", request.metadata);
+        item.set("refusing_kinds", providers::refusingKinds(operation->subject()));
+    }
+    items[0].set("instance", options.instance).set("lease", milliseconds(options.lease));
+    items[0].set("closed_providers", closedProviders);
+    return db::runBatch(connection, sql::operations::claim, items);
 }
 
 Result<void> ClaimStep::run(db::Connection& connection, Batch& batch)

@@ -27,6 +27,7 @@ struct Options {
     // Runs on every new connection before any work, and with every heartbeat: the server may have been restored or
     // reconfigured.
     std::function<Result<void>(db::Connection&)> checkServer = {};
+    std::chrono::milliseconds lockWait = jobs::LaneOptions().lockWait;
     std::optional<SecretsKey> secretsKey = {}; // without it, card tokens are stored in clear text
 };
 

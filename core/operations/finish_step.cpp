@@ -1,7 +1,6 @@
 #include "core/operations/finish_step.h"
 
 #include "core/base/fault.h"
-#include "core/providers/alias_store.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -59,59 +58,44 @@ bool isOrdinary(const OperationPtr& operation)
 
 } // namespace
 
-Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Report>& reports, Uuid instance,
-                                const std::optional<SecretsKey>& key)
+db::Arguments argumentsOf(const Report& report, Uuid instance, const std::optional<SecretsKey>& key)
 {
-    std::vector<Uuid> ids;
-    std::vector<std::int64_t> epochs;
-    std::vector<std::string_view> outcomes;
-    std::vector<std::optional<std::int64_t>> attempts, statuses, sentAfterUs;
-    std::vector<std::optional<std::string>> references, codes, bodies, stages;
-    std::vector<bool> asked, sentLate;
-    for (const auto& [id, epoch, outcome, attempt, method] : reports) {
-        ids.push_back(id);
-        epochs.push_back(epoch);
-        attempts.push_back(attempt.number > 0 ? std::optional(attempt.number) : std::nullopt);
-        outcomes.push_back(nameOf(outcome.kind));
-        references.push_back(outcome.details.reference);
-        codes.push_back(outcome.details.code);
-        statuses.push_back(outcome.details.httpStatus);
-        bodies.push_back(withoutToken(outcome.details.answer, method));
-        stages.push_back(outcome.details.stage ? std::optional(detailsJson(*outcome.details.stage, key))
-                                               : std::nullopt);
-        asked.push_back(outcome.isFromInquiry);
-        const auto sentAt = outcome.details.sentAt;
-        const bool wasSent = sentAt.count() > 0 && attempt.number > 0;
-        sentAfterUs.push_back(wasSent ? std::optional((sentAt - attempt.began) / std::chrono::microseconds(1))
-                                      : std::nullopt);
-        sentLate.push_back(wasSent && sentAt >= attempt.deadline);
-    }
-    db::Params params;
-    params.add(ids).add(epochs).add(attempts).add(outcomes).add(references).add(codes).add(statuses).add(bodies);
-    params.add(instance).add(asked).add(sentAfterUs).add(sentLate).add(stages);
-    return connection.run(sql::operations::finish, params);
+    const auto& [id, epoch, outcome, attempt, method] = report;
+    const providers::ChargeOutcome& details = outcome.details;
+    const bool wasSent = details.sentAt.count() > 0 && attempt.number > 0;
+    const auto sentAfterUs = (details.sentAt - attempt.began) / std::chrono::microseconds(1);
+    db::Arguments item;
+    item.set("id", id).set("epoch", epoch).set("instance", instance).set("is_inquiry", outcome.isFromInquiry);
+    item.set("attempt", attempt.number > 0 ? std::optional(attempt.number) : std::nullopt);
+    item.set("outcome", nameOf(outcome.kind)).set("reference", details.reference).set("code", details.code);
+    item.set("http_status", details.httpStatus).set("response", withoutToken(details.answer, method));
+    item.set("details", details.stage ? std::optional(detailsJson(*details.stage, key)) : std::nullopt);
+    item.set("sent_after_us", wasSent ? std::optional(sentAfterUs) : std::nullopt);
+    item.set("is_late", wasSent && details.sentAt >= attempt.deadline);
+    return item;
 }
 
 Result<void> FinishStep::run(db::Connection& connection, Batch& batch)
 {
-    providers::AliasBatch aliases;
-    for (const OperationPtr& operation : batch) {
-        const Outcome& outcome = operation->outcome;
-        if (outcome.details.reference && isPartOfCharge(operation->request().kind))
-            aliases.add(operation->request().paymentId.value_or(operation->id), *outcome.details.reference,
-                        outcome.details.aliases, outcome.isFromInquiry);
-    }
+    std::vector<db::Arguments> aliases; // a report may already have used those that an inquiry returns
+    for (const OperationPtr& operation : batch)
+        for (const std::string& alias : operation->outcome.details.aliases)
+            if (isPartOfCharge(operation->request().kind)) {
+                aliases.emplace_back().set("alias", alias).set("reference", operation->outcome.details.reference);
+                aliases.back().set("payment", operation->request().paymentId.value_or(operation->id));
+                aliases.back().set("is_late", operation->outcome.isFromInquiry);
+            }
     if (fault::at(fault::FinishBefore))
         return fault::away();
-    if (auto stored = aliases.store(connection); !stored)
-        return stored;
+    if (auto stored = db::runBatch(connection, sql::providers::keepAliases, aliases); !stored)
+        return stored.error();
     if (auto completed = completeOrdinary(connection, batch); !completed || batch.empty())
         return completed;
-    std::vector<Report> reports;
-    for (const OperationPtr& operation : batch)
-        reports.push_back(
-            {operation->id, operation->epoch, operation->outcome, operation->attempt, operation->request().method});
-    const auto rows = recordOutcomes(connection, reports, m_context.options.instance, m_context.options.secretsKey);
+    const auto items = column<db::Arguments>(batch, [&options = m_context.options](const Operation& each) {
+        return argumentsOf({each.id, each.epoch, each.outcome, each.attempt, each.request().method}, options.instance,
+                           options.secretsKey);
+    });
+    const auto rows = db::runBatch(connection, sql::operations::finish, items);
     if (!rows)
         return rows.error();
     if (fault::at(fault::FinishAfter))
@@ -125,21 +109,17 @@ Result<void> FinishStep::run(db::Connection& connection, Batch& batch)
 // A transaction of its own, because locking the accounts of the others after these could deadlock.
 Result<void> FinishStep::completeOrdinary(db::Connection& connection, Batch& batch)
 {
-    using Text = std::optional<std::string>;
-    Batch ordinary;
-    std::ranges::copy_if(batch, std::back_inserter(ordinary), isOrdinary);
-    if (ordinary.empty())
+    std::vector<db::Arguments> items;
+    for (const OperationPtr& operation : batch)
+        if (const providers::ChargeOutcome& details = operation->outcome.details; isOrdinary(operation)) {
+            db::Arguments& item = items.emplace_back().set("id", operation->id).set("reference", details.reference);
+            item.set("http_status", details.httpStatus);
+            item.set("response", withoutToken(details.answer, operation->request().method));
+        }
+    if (items.empty())
         return {};
-    const auto referenceOf = [](const Operation& operation) { return operation.outcome.details.reference; };
-    const auto statusOf = [](const Operation& operation) { return operation.outcome.details.httpStatus; };
-    const auto bodyOf = [](const Operation& operation) {
-        return withoutToken(operation.outcome.details.answer, operation.request().method);
-    };
-    db::Params params;
-    params.add(column<Uuid>(ordinary, &Operation::id)).add(column<Text>(ordinary, referenceOf));
-    params.add(column<std::optional<std::int64_t>>(ordinary, statusOf)).add(column<Text>(ordinary, bodyOf));
-    params.add(m_context.options.instance).add(m_context.options.hasSubscribers());
-    const auto rows = connection.run(sql::payments::complete, params);
+    items[0].set("instance", m_context.options.instance).set("announce", m_context.options.hasSubscribers());
+    const auto rows = db::runBatch(connection, sql::payments::complete, items);
     if (!rows)
         return rows.error();
     if (rows->count() > 0 && fault::at(fault::FinishAfter))

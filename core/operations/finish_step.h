@@ -1,4 +1,4 @@
-// The last step: records each outcome, which the kind's finish routine posts, and responds to the client.
+// The last step: records and posts each outcome, and responds to the client.
 #pragma once
 
 #include "core/operations/context.h"
@@ -13,9 +13,8 @@ struct Report {
     const Attempt& attempt;
     const providers::TextFields& method; // its token is masked in the stored response
 };
-// Columns: operation, done or lost, state, response status and body.
-Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Report>& reports, Uuid instance,
-                                const std::optional<SecretsKey>& key);
+// For operations.finish.
+db::Arguments argumentsOf(const Report& report, Uuid instance, const std::optional<SecretsKey>& key);
 
 class FinishStep : public Step {
 public:

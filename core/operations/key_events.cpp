@@ -1,6 +1,7 @@
 #include "core/operations/key_events.h"
 
 #include "core/base/clock.h"
+#include "core/db/arguments.h"
 #include "sql_queries.h"
 
 #include <algorithm>
@@ -33,24 +34,15 @@ Result<void> KeyEvents::flush(db::Connection& connection, Uuid instance)
         const std::lock_guard lock(m_mutex);
         taken.swap(m_runs);
     }
-    if (taken.empty())
-        return {};
-    std::vector<std::int64_t> merchants, times, agesUs;
-    std::vector<std::string> keys, kinds;
-    std::vector<Uuid> operations;
+    std::vector<db::Arguments> items;
     const std::chrono::nanoseconds now = bootTime();
     for (const auto& [name, runs] : taken)
         for (const Run& run : runs) {
-            merchants.push_back(name.first);
-            keys.push_back(name.second);
-            operations.push_back(run.operationId);
-            kinds.push_back(run.kind);
-            times.push_back(run.times);
-            agesUs.push_back((now - run.firstAt) / std::chrono::microseconds(1));
+            db::Arguments& item = items.emplace_back().set("merchant", name.first).set("key", name.second);
+            item.set("id", run.operationId).set("kind", run.kind).set("times", run.times).set("instance", instance);
+            item.set("age_us", (now - run.firstAt) / std::chrono::microseconds(1));
         }
-    db::Params params;
-    params.add(merchants).add(keys).add(operations).add(kinds).add(instance).add(times).add(agesUs);
-    const auto written = connection.run(sql::operations::recordEvents, params);
+    const auto written = db::runBatch(connection, sql::operations::recordEvents, items);
     if (written)
         return {};
     // A row too many tells more than a row that is missing: what was in doubt is written again.

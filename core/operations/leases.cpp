@@ -25,7 +25,8 @@ void renewLeases(Context& context, Flow& flow)
             return fault::inDoubt();
         ByOperation waiting(held);
         for (int row = 0; row < renewed->count(); ++row)
-            context.inFlight.renewed(waiting.take(renewed->uuid(row, 0))->id, now);
+            if (const OperationPtr own = waiting.take(renewed->uuid(row, 0)); renewed->boolean(row, 1))
+                context.inFlight.renewed(own->id, now);
         for (const OperationPtr& operation : waiting.rest())
             operation->isLeaseLost = true;
         return {};

@@ -21,13 +21,23 @@ constexpr auto kHandOver = 300us; // for the rest of a batch that the step befor
 constexpr std::size_t kReplays = 128; // what cannot be looked up at once is refused at once
 constexpr std::size_t kWaitingLists = 512; // pages; a few seconds of work
 constexpr std::size_t kMostFollowUps = 2'000; // in flight; the rest of the room is for new payments
+constexpr std::size_t kMostTransfers = 256; // in a batch; each takes a slot in the server's lock table
 constexpr int kProviderTicks = 5; // between reloads of the providers' settings
 
-jobs::LaneOptions with(jobs::LaneOptions options, std::size_t capacity, bool runsRestOnStop)
+jobs::LaneOptions with(jobs::LaneOptions options, std::size_t capacity)
 {
     options.capacity = capacity;
-    options.runsRestOnStop = runsRestOnStop;
     return options;
+}
+
+// Once they are claimed, a batch takes one operation of each payment, and one withdrawal of each reference.
+jobs::Placement placementOf(bool isClaimed, const OperationPtr& operation)
+{
+    const Request& request = operation->request();
+    const std::size_t subject = request.destination ? std::hash<std::string>()(request.invoiceId)
+                                                    : std::hash<Uuid>()(request.paymentId.value_or(operation->id));
+    return {operation->submission().merchantId, static_cast<int>(request.kind), isClaimed ? subject : 0,
+            !operation->isNewPayment()};
 }
 
 } // namespace
@@ -35,15 +45,16 @@ jobs::LaneOptions with(jobs::LaneOptions options, std::size_t capacity, bool run
 Pipeline::Pipeline(http::Loop& loop, providers::ProviderRegistry& providers, Options options)
     : m_context(loop, providers, std::move(options)), m_admission(m_context.options.admission),
       m_chores(lane("chores", kClaimPatience)), m_lookUps(lane("lookups", kClaimPatience)),
-      m_lists(with(lane("lists", kClaimPatience, 1), kWaitingLists, false)),
-      m_unbatched(with(lane("unbatched", kUntilStopped, 1), jobs::LaneOptions().capacity, true)),
+      m_lists(with(lane("lists", kClaimPatience, 1), kWaitingLists)),
+      m_transfers(lane("transfers", kClaimPatience, kMostTransfers), &jobs::Chore::placement,
+                  [this] { return checkIntact(); }),
       m_statuses(lane("statuses", kClaimPatience), std::bind_front(readStatuses, std::cref(m_context)),
                  [](const std::vector<StatusQuery>& queries, const Error& error) {
                      for (const StatusQuery& query : queries)
                          query.onStatus(error);
                  }),
       m_replays(
-          with(lane("replays", kClaimPatience, kReplays), kReplays, false),
+          with(lane("replays", kClaimPatience, kReplays), kReplays),
           [this](db::Connection& connection, Batch& batch) {
               return m_claim.replayOnly(connection, batch, overloadRefusal());
           },
@@ -63,29 +74,31 @@ jobs::LaneOptions Pipeline::lane(std::string name, std::chrono::milliseconds pat
             .niceness = m_context.options.niceness,
             .maxBatch = maxBatch,
             .patience = patience,
-            .settle = std::bind_front(&Pipeline::settle, this)};
+            .settle = std::bind_front(&Pipeline::settle, this),
+            .lockWait = m_context.options.lockWait};
 }
 
 Pipeline::Workers Pipeline::workersFor(Step& step, std::string name, std::chrono::milliseconds patience)
 {
     jobs::LaneOptions options = lane(std::move(name), patience);
     const bool followsBatch = &step == &m_accept || &step == &m_attempt;
-    options.gathering = [this, followsBatch, pace = Pace()](std::uint64_t taken) mutable {
-        jobs::Gathering wanted = pace.next(m_context.inFlight.size(), taken, bootTime());
+    options.gathering = [this, followsBatch, pace = Pace()](std::uint64_t taken, bool limitsBulk) mutable {
+        const std::size_t all = m_context.inFlight.size(), bulk = limitsBulk ? m_context.inFlight.followUps() : 0;
+        jobs::Gathering wanted = pace.next(all - std::min(all, bulk), taken, bootTime());
         if (followsBatch)
             wanted.longest = kHandOver;
         return wanted;
     };
     options.runsRestOnStop = &step == &m_finish; // a provider's response is not thrown away
     return {options, m_context.options.stepWorkers, std::bind_front(&Step::run, &step),
-            std::bind_front(&Step::fail, &step)};
+            std::bind_front(&Step::fail, &step), std::bind_front(placementOf, &step != &m_claim)};
 }
 
 void Pipeline::submit(Submission submission)
 {
     const auto operation = std::make_shared<Operation>(Uuid::next(), std::move(submission), Origin::Request);
-    if (halted()) {
-        operation->respond(refused(ErrorCode::DatabaseUnavailable, "the database has lost committed data"));
+    if (const auto intact = checkIntact(); !intact) {
+        operation->respond({.error = intact.error()});
     } else if (m_isServerUnfit) {
         operation->respond(refused(ErrorCode::DatabaseUnavailable, "the database failed the last check"));
     } else if ((operation->isNewPayment() || m_context.inFlight.followUps() < kMostFollowUps)
@@ -106,12 +119,12 @@ void Pipeline::advance(const OperationPtr& operation, Stage stage)
         operation->respond(overloadRefusal());
         break;
     case Stage::Accept:
-        if (enqueue(operation->isNewPayment() ? &m_accepts : nullptr, m_accept, operation))
+        if (m_accepts.at(operation->route()).push(operation))
             return;
         operation->respond(refused(ErrorCode::Draining, "this engine is shutting down; retry"));
         break;
     case Stage::Send:
-        if (operation->isNewPayment() || m_turns.take(operation))
+        if (operation->isNewPayment() || m_turns.take(operation, m_context.providers.find(operation->call.providerId)))
             m_send.send(operation);
         return;
     case Stage::OpenAttempt:
@@ -122,7 +135,9 @@ void Pipeline::advance(const OperationPtr& operation, Stage stage)
     case Stage::Retry: return m_send.retry(operation);
     case Stage::Inquire: return m_send.inquire(operation);
     case Stage::Finish:
-        if (!enqueue(operation->isCharge() ? &m_finishes : nullptr, m_finish, operation))
+        if (operation->outcome.isFinal())
+            passTurn(*operation);
+        if (!m_finishes.at(operation->route()).push(operation))
             advance(operation, Stage::Pending);
         return;
     case Stage::Queued: m_context.inFlight.remove(*operation); return m_queued.follow(operation);
@@ -135,22 +150,25 @@ void Pipeline::advance(const OperationPtr& operation, Stage stage)
     case Stage::Done: break;
     }
     operation->call.slot.reset();
-    if (const OperationPtr next = operation->isNewPayment() ? nullptr : m_turns.release(*operation))
-        m_context.loop.post([this, next] { m_send.send(next); });
+    passTurn(*operation);
     m_context.inFlight.remove(*operation);
 }
 
-// Only the accept of new payments and the finish of charges are set-based. Other routines lock a payment and its
-// accounts one operation at a time, so they get a transaction each, on a worker where they hold up no batch.
-bool Pipeline::enqueue(const Workers* batched, Step& step, const OperationPtr& operation)
+void Pipeline::passTurn(const Operation& operation)
 {
-    if (batched != nullptr)
-        return batched->at(operation->route()).push(operation);
-    const auto run = [&step, operation](db::Connection& connection) {
-        Batch batch{operation};
-        return step.run(connection, batch);
-    };
-    return m_unbatched.push({run, [&step, operation](const Error& error) { step.fail({operation}, error); }});
+    if (const OperationPtr next = operation.isNewPayment() ? nullptr : m_turns.release(operation))
+        m_context.loop.post([this, next] { m_send.send(next); });
+}
+
+Result<void> Pipeline::checkIntact() const
+{
+    return halted() ? Error{ErrorCode::DatabaseUnavailable, "the database has lost committed data"} : Result<void>();
+}
+
+// Their queue delays no payment, so it counts only for transfers.
+bool Pipeline::pushTransfer(jobs::Chore chore)
+{
+    return m_transfers.delay(bootTime()) <= m_context.options.admission.longest && m_transfers.push(std::move(chore));
 }
 
 void Pipeline::respondWithStatus(const OperationPtr& operation)
@@ -234,12 +252,13 @@ std::vector<jobs::Lane<OperationPtr>*> Pipeline::stepLanes() const
 std::chrono::nanoseconds Pipeline::delay() const
 {
     const auto now = bootTime();
-    return m_claims.delay(now) + m_accepts.delay(now) + m_attempts.delay(now) + m_finishes.delay(now);
+    return m_claims.delay(now) + m_accepts.delay(now) + m_attempts.delay(now) + m_finishes.delay(now)
+           + m_lookUps.delay(now);
 }
 
 std::uint64_t Pipeline::conflicts() const
 {
-    std::uint64_t sum = m_statuses.conflicts() + m_lookUps.conflicts() + m_chores.conflicts() + m_unbatched.conflicts();
+    std::uint64_t sum = m_statuses.conflicts() + m_lookUps.conflicts() + m_chores.conflicts() + m_transfers.conflicts();
     for (const auto* lane : stepLanes())
         sum += lane->conflicts();
     return sum;
@@ -284,7 +303,7 @@ void Pipeline::stop()
 {
     for (Workers* step : {&m_claims, &m_accepts, &m_attempts, &m_finishes})
         step->stop();
-    m_unbatched.stop();
+    m_transfers.stop();
     m_replays.stop();
     m_statuses.stop();
     m_lists.stop();

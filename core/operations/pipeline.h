@@ -22,10 +22,12 @@ public:
     // From any thread. The callback runs once, on any thread.
     void submit(Submission submission);
     void lookUp(StatusQuery query);
-    // Database work for API requests, on its own worker, so that a flood of them delays no lease.
+    // Reads for API requests, on their own worker, so that a flood of them delays no lease.
     [[nodiscard]] bool pushLookUp(jobs::Chore chore) { return m_lookUps.push(std::move(chore)); }
     // The same for a page of a list, which takes longer and must not delay the look-ups.
     [[nodiscard]] bool pushList(jobs::Chore chore) { return m_lists.push(std::move(chore)); }
+    // A write that needs no provider, and ends in one transaction: a transfer or a new wallet.
+    [[nodiscard]] bool pushTransfer(jobs::Chore chore);
 
     void advance(const OperationPtr& operation, Stage stage) override;
     void respondWithStatus(const OperationPtr& operation) override;
@@ -36,8 +38,9 @@ public:
     jobs::ChoreLane& chores() { return m_chores; }
     const jobs::ChoreLane& chores() const { return m_chores; }
     bool halted() const { return m_context.halted(); }
+    Result<void> checkIntact() const; // fails while it is halted
 
-    // How long an operation waits for the four steps together, and whether new ones are refused for it.
+    // How long a payment waits in its queues together, and whether new ones are refused for it.
     std::chrono::nanoseconds delay() const;
     bool overloaded() const { return m_admission.overloaded(); }
     std::uint64_t conflicts() const; // batches that were retried
@@ -57,7 +60,7 @@ private:
     jobs::LaneOptions lane(std::string name, std::chrono::milliseconds patience, std::size_t maxBatch = 512);
     Workers workersFor(Step& step, std::string name, std::chrono::milliseconds patience);
     std::vector<jobs::Lane<OperationPtr>*> stepLanes() const;
-    bool enqueue(const Workers* batched, Step& step, const OperationPtr& operation);
+    void passTurn(const Operation& operation);
     Response overloadRefusal() const;
     void endWaits();
     void maintain(int tick);
@@ -70,13 +73,12 @@ private:
     SendStep m_send{m_context, *this};
     FinishStep m_finish{m_context, *this};
     QueueFollower m_queued{m_context, *this};
-    Turns m_turns; // of all kinds but charges
+    Turns m_turns; // of all but new payments
     std::atomic<bool> m_isServerUnfit = false; // checkServer failed last time, so open connections take no new work
     std::mutex m_unsentMutex;
     Batch m_unsent;
 
-    jobs::ChoreLane m_chores, m_lookUps, m_lists;
-    jobs::ChoreLane m_unbatched; // see enqueue()
+    jobs::ChoreLane m_chores, m_lookUps, m_lists, m_transfers;
     jobs::Lane<StatusQuery> m_statuses;
     jobs::Lane<OperationPtr> m_replays; // repeats, while the engine is too busy for anything new
     Workers m_finishes, m_attempts, m_accepts, m_claims;

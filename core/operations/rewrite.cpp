@@ -14,19 +14,17 @@ constexpr int kBatch = 32; // accepted one by one, within one statement timeout
 
 Result<void> acceptAgain(const Context& context, db::Connection& connection, const Batch& batch)
 {
-    std::vector<std::int64_t> agesMs;
-    std::vector<std::optional<std::string>> outcomes, references, codes;
+    std::vector<db::Arguments> items;
     for (const OperationPtr& operation : batch) {
         const Outcome& outcome = operation->outcome;
         const bool isKnown = !context.inFlight.contains(operation->id) && outcome.isFinal();
-        agesMs.push_back((bootTime() - operation->started) / std::chrono::milliseconds(1));
-        outcomes.push_back(isKnown ? std::optional<std::string>(nameOf(outcome.kind)) : std::nullopt);
-        references.push_back(isKnown ? outcome.details.reference : std::nullopt);
-        codes.push_back(isKnown ? outcome.details.code : std::nullopt);
+        db::Arguments& item = items.emplace_back().set("id", operation->id).set("instance", context.options.instance);
+        item.set("age_ms", (bootTime() - operation->started) / std::chrono::milliseconds(1));
+        item.set("outcome", isKnown ? std::optional(nameOf(outcome.kind)) : std::nullopt);
+        item.set("reference", isKnown ? outcome.details.reference : std::nullopt);
+        item.set("code", isKnown ? outcome.details.code : std::nullopt);
     }
-    db::Params params;
-    params.add(column<Uuid>(batch, &Operation::id)).add(agesMs).add(outcomes).add(references).add(codes);
-    const auto accepted = connection.run(sql::recovery::rewriteClaims, params.add(context.options.instance));
+    const auto accepted = db::runBatch(connection, sql::recovery::rewriteClaims, items);
     return accepted ? Result<void>() : accepted.error();
 }
 

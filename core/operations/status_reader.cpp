@@ -31,18 +31,10 @@ Response responseOf(const Result<std::optional<Status>>& found)
 
 Result<void> readStatuses(const Context& context, db::Connection& connection, const std::vector<StatusQuery>& queries)
 {
-    std::vector<std::int64_t> merchants;
-    std::vector<std::optional<Uuid>> ids;
-    std::vector<std::optional<std::string>> keys;
-    std::vector<std::string_view> kinds;
-    for (const StatusQuery& query : queries) {
-        merchants.push_back(query.merchantId);
-        ids.push_back(query.operationId);
-        keys.push_back(query.key);
-        kinds.push_back(nameOf(query.kind));
-    }
-    const auto rows = connection.run(sql::operations::lookUp, db::Params().add(merchants).add(ids).add(keys).add(kinds),
-                                     db::Mode::Reads);
+    std::vector<db::Arguments> items;
+    for (const auto& [merchant, kind, id, key, onStatus] : queries)
+        items.emplace_back().set("merchant", merchant).set("id", id).set("key", key).set("kind", nameOf(kind));
+    const auto rows = db::runBatch(connection, sql::operations::lookUp, items, db::Mode::Reads);
     if (!rows)
         return rows.error();
     std::vector<std::optional<Status>> found(queries.size());

@@ -2,7 +2,7 @@
 // charges need. The others wait in arrival order. Thread-safe.
 #pragma once
 
-#include "core/operations/operation.h"
+#include "core/operations/context.h"
 
 #include <deque>
 #include <map>
@@ -13,14 +13,13 @@ namespace tekil::operations {
 
 class Turns {
 public:
-    static constexpr std::size_t kMost = 32;
-
-    // False: it waits until release() returns it.
-    bool take(const OperationPtr& operation)
+    // They get half of the connections, and at least 32 turns. False: it waits until release() returns it.
+    bool take(const OperationPtr& operation, const providers::Sender& sender)
     {
+        const std::size_t most = std::max<std::size_t>(32, sender ? sender.row().maxConcurrency / 2 : 0);
         const std::lock_guard lock(m_mutex);
         Provider& provider = m_providers[operation->call.providerId];
-        if (provider.sending.size() >= kMost && !provider.sending.contains(operation->id)) {
+        if (provider.sending.size() >= most && !provider.sending.contains(operation->id)) {
             provider.waiting.push_back(operation);
             return false;
         }

@@ -1,30 +1,28 @@
 #include "core/payments/transfer.h"
 
-#include "sql_queries.h"
-
 namespace tekil::payments {
 
-Result<operations::Response> makeTransfer(db::Connection& connection, const Transfer& transfer, Uuid instance)
+db::Arguments argumentsOf(const Transfer& transfer, Uuid instance)
+{
+    const TransferRequest& request = transfer.request;
+    db::Arguments item;
+    item.set("merchant", transfer.merchantId).set("key", transfer.key).set("id", transfer.id).set("instance", instance);
+    item.set("hash", canonicalHash(request)).set("hash_version", operations::kHashVersion);
+    item.set("reference", request.reference).set("source", request.fromAccountId).set("target", request.toAccountId);
+    item.set("amount", request.amount.minor()).set("currency", request.amount.currency().code());
+    return item.set("description", request.description).set("metadata", request.metadata);
+}
+
+operations::Response transferResponse(const db::Rows& rows, int row)
 {
     using operations::refused, operations::Response;
-    const TransferRequest& request = transfer.request;
-    const Sha256 hash = canonicalHash(request);
-    db::Params params;
-    params.add(transfer.merchantId).add(transfer.key).add(transfer.id).add(operations::kHashVersion);
-    params.add(std::span<const std::uint8_t>(hash)).add(request.reference);
-    params.add(request.fromAccountId).add(request.toAccountId);
-    params.add(request.amount.minor()).add(request.amount.currency().code());
-    params.add(request.description).add(request.metadata).add(instance);
-    const auto rows = connection.run(sql::transfers::make, params);
-    if (!rows)
-        return rows.error();
-
-    const std::string_view outcome = rows->text(0, 0);
-    const Uuid first = rows->optionalUuid(0, 1).value_or(Uuid());
-    const std::string body(rows->optionalText(0, 3).value_or(""));
+    enum Column : std::uint8_t { Outcome, First, Status, Body };
+    const std::string_view outcome = rows.text(row, Outcome);
+    const Uuid first = rows.optionalUuid(row, First).value_or(Uuid());
+    const std::string body(rows.optionalText(row, Body).value_or(""));
     if (outcome == "done" || outcome == "replay")
         return Response{.kind = Response::Kind::Final,
-                        .status = static_cast<int>(rows->int64(0, 2)),
+                        .status = static_cast<int>(rows.int64(row, Status)),
                         .body = body,
                         .replayed = outcome == "replay",
                         .operationId = first};

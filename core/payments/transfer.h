@@ -1,7 +1,7 @@
 // A transfer needs no provider, so its claim, its posting and its response are one transaction.
 #pragma once
 
-#include "core/db/connection.h"
+#include "core/db/arguments.h"
 #include "core/payments/outgoing_request.h"
 
 namespace tekil::payments {
@@ -13,6 +13,8 @@ struct Transfer {
     Uuid id = Uuid::next(); // recognizes a repeat after a commit in doubt
 };
 
-Result<operations::Response> makeTransfer(db::Connection& connection, const Transfer& transfer, Uuid instance);
+// For transfers.make, and from its row.
+db::Arguments argumentsOf(const Transfer& transfer, Uuid instance);
+operations::Response transferResponse(const db::Rows& rows, int row);
 
 } // namespace tekil::payments

@@ -7,7 +7,6 @@
 #include "core/http/problem.h"
 #include "core/operations/finish_step.h"
 #include "core/providers/adapters.h"
-#include "core/providers/alias_store.h"
 #include "core/providers/answer_rules.h"
 #include "sql_queries.h"
 
@@ -26,7 +25,7 @@ using providers::SignatureCheck;
 
 constexpr auto kLook = 1s;
 constexpr auto kPatience = 2s;
-constexpr std::int64_t kAtATime = 50;
+constexpr std::int64_t kAtATime = 256;
 constexpr int kRefusal = 401;
 
 // "/cells/{cell}" is for the load balancer. At the wrong cell, the signature or the payment's id finds nothing.
@@ -56,18 +55,15 @@ http::Response notSigned(std::string_view detail)
                          http::RetryAdvice::Never);
 }
 
-Error queueIsFull()
-{
-    return {ErrorCode::Overloaded, "too many events are queued; retry later"};
-}
+enum SecretColumn : std::uint8_t { ProviderId, Secret, OldSecret, ProviderKind, ApiSecret }; // of events.secret
 
-// `known` is the row of events.secret.
-SignatureCheck checkEvent(const providers::Adapter& adapter, const db::Rows& known, const http::Request& request,
-                          const std::optional<SecretsKey>& key)
+SignatureCheck checkEvent(const providers::Adapter& adapter, const db::Rows& known, int row,
+                          const http::Request& request, const std::optional<SecretsKey>& key)
 {
     const auto now = std::chrono::seconds(wallClockMs() / 1'000);
-    for (const int column : adapter.signsEventsWithApiSecret() ? std::vector{4} : std::vector{1, 2}) {
-        const auto secret = known.isNull(0, column) ? std::nullopt : openSecret(known.bytes(0, column), key);
+    for (const int column :
+         adapter.signsEventsWithApiSecret() ? std::vector{ApiSecret} : std::vector{Secret, OldSecret}) {
+        const auto secret = known.isNull(row, column) ? std::nullopt : openSecret(known.bytes(row, column), key);
         if (const auto check = secret ? adapter.checkEvent(request, *secret, now) : SignatureCheck::Wrong;
             check != SignatureCheck::Wrong)
             return check;
@@ -127,9 +123,10 @@ ProviderEvents::ProviderEvents(std::string dsn, Uuid instance, int niceness, std
     : m_instance(instance), m_key(std::move(key)), m_providers(providers), m_lane({.name = "events",
                                                                                    .dsn = std::move(dsn),
                                                                                    .niceness = niceness,
-                                                                                   .maxBatch = 16,
+
                                                                                    .capacity = 2'000,
-                                                                                   .patience = kPatience}),
+                                                                                   .patience = kPatience},
+                                                                                  &jobs::Chore::placement),
       m_task("event poll", kLook, m_lane, std::bind_front(&ProviderEvents::applyWaiting, this))
 {
 }
@@ -159,40 +156,42 @@ void ProviderEvents::handle(const http::Request& request, const http::Responder&
         responder.answer(http::problemOf(json.error()));
         return;
     }
-    const auto failed = [responder](const Error& error) { responder.answer(http::problemOf(error)); };
-    if (!m_lane.push(jobs::Chore{[this, name = *provider, request, responder](db::Connection& connection) {
-                                     return store(connection, name, request, responder);
-                                 },
-                                 failed}))
-        failed(queueIsFull());
+    push({.query = {&sql::events::secret, db::Arguments().set("name", *provider), db::Mode::Reads,
+                    std::bind_front(&ProviderEvents::store, this, request, responder)}},
+         responder);
 }
 
-Result<void> ProviderEvents::store(db::Connection& connection, const std::string& provider,
-                                   const http::Request& request, const http::Responder& responder)
+void ProviderEvents::push(jobs::Chore chore, const http::Responder& responder)
 {
-    const auto known = connection.run(sql::events::secret, db::Params().add(provider), db::Mode::Reads);
-    if (!known)
-        return known.error();
-    const providers::Adapter* adapter = known->count() == 1 ? providers::findAdapter(known->text(0, 3)) : nullptr;
-    const auto check = adapter ? checkEvent(*adapter, *known, request, m_key) : SignatureCheck::Wrong;
+    chore.failed = [responder](const Error& error) { responder.answer(http::problemOf(error)); };
+    if (!m_lane.push(std::move(chore)))
+        responder.answer(http::problemOf(Error{ErrorCode::Overloaded, "too many events are queued; retry later"}));
+}
+
+Result<void> ProviderEvents::store(const http::Request& request, const http::Responder& responder,
+                                   db::Connection& connection, const db::Rows& known, int row)
+{
+    const providers::Adapter* adapter = providers::findAdapter(known.optionalText(row, ProviderKind).value_or(""));
+    const auto check = adapter ? checkEvent(*adapter, known, row, request, m_key) : SignatureCheck::Wrong;
     if (check != SignatureCheck::Good) {
         responder.answer(notSigned(check == SignatureCheck::Stale
                                        ? "its time is more than five minutes from this server's"
                                        : "sign \"t.body\" with the agreed secret: t=<unix>,v1=<hex>"));
         return {};
     }
-    const Delivery delivery{.provider = known->int64(0, 0), .hash = sha256(request.body), .responder = responder};
+    const Delivery delivery{
+        .provider = known.int64(row, ProviderId), .hash = sha256(request.body), .responder = responder};
     if (adapter->speaksTekilProtocol()) {
         if (providers::operationOf(request.body) || providers::reportsMovement(request.body)
             || providers::reportsDispute(request.body))
-            return keep(connection, request.body, delivery);
+            return keep(request.body, delivery);
         responder.answer(http::problemOf(Error{ErrorCode::RequestInvalid, "operationId: is missing or not a UUID"}));
         return {};
     }
     const auto json = parseJson(request.body);
     if (auto retrieval = json ? adapter->retrieval(*json) : std::nullopt)
         return retrieve(connection, *std::move(retrieval), delivery);
-    return keep(connection, json ? translate(connection, delivery.provider, *adapter, *json) : std::string(), delivery);
+    return keep(json ? translate(connection, delivery.provider, *adapter, *json) : std::string(), delivery);
 }
 
 // The event is acknowledged only with its object stored, so after a failure the provider delivers it again.
@@ -209,16 +208,14 @@ Result<void> ProviderEvents::retrieve(db::Connection& connection, http::OutReque
             return;
         }
         const auto store = [this, delivery, adapter, retrieved = *object](db::Connection& own) {
-            return keep(own, translate(own, delivery.provider, *adapter, retrieved), delivery);
+            return keep(translate(own, delivery.provider, *adapter, retrieved), delivery);
         };
-        if (!m_lane.push(jobs::Chore{store, failed}))
-            failed(queueIsFull());
+        push({store}, delivery.responder);
     });
     return {};
 }
 
-Result<void> ProviderEvents::keep(db::Connection& connection, const Result<std::string>& object,
-                                  const Delivery& delivery)
+Result<void> ProviderEvents::keep(const Result<std::string>& object, const Delivery& delivery)
 {
     if (!object)
         return object.error();
@@ -228,130 +225,157 @@ Result<void> ProviderEvents::keep(db::Connection& connection, const Result<std::
     }
     const auto json = parseJson(*object);
     const auto method = json ? providers::savedMethodOf(*json).json() : std::nullopt;
-    db::Params params;
-    params.add(delivery.provider).add(std::span<const std::uint8_t>(delivery.hash)).add(*object);
-    const auto stored = connection.run(sql::events::store,
-                                       params.add(method && m_key ? m_key->encryptToken(*method) : method));
-    if (!stored)
-        return stored.error();
-    delivery.responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", true).take()));
-    m_task.wake();
+    db::Arguments item;
+    item.set("provider", delivery.provider).set("hash", delivery.hash).set("body", *object);
+    item.set("method", method && m_key ? m_key->encryptToken(*method) : method);
+    const auto acknowledge = [this, delivery](auto&&...) {
+        delivery.responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", true).take()));
+        m_task.wake();
+        return Result<void>();
+    };
+    push({.query = {&sql::events::store, item, db::Mode::Writes, acknowledge}}, delivery.responder);
     return {};
 }
 
+// Its steps run in order, each in a batch with those of other events. After a failure it is taken again later.
+struct ProviderEvents::Event {
+    std::int64_t id = 0;
+    std::string body, savedMethod;
+    std::shared_ptr<bool> counted;
+    std::deque<jobs::Chore> steps = {};
+    std::int64_t merchantId = 0;
+    std::string key = {};
+    std::optional<Uuid> paymentId = {};
+    std::string state = {}, outcome = {}; // with a state, it is ended after its steps
+};
+
 Result<jobs::NextRun> ProviderEvents::applyWaiting(db::Connection& connection)
 {
+    enum Column : std::uint8_t { Id, Provider, Body, Method };
+    if (m_applying.use_count() > 4 * kAtATime)
+        return jobs::NextRun(10ms);
     const auto rows = connection.run(sql::events::take, db::Params().add(kAtATime));
     if (!rows)
         return rows.error();
     for (int row = 0; row < rows->count(); ++row) {
-        const auto done = apply(connection, rows->int64(row, 0), rows->int64(row, 1), std::string(rows->text(row, 2)),
-                                rows->optionalText(row, 3).value_or(""));
-        if (!done && done.error().code == ErrorCode::ConstraintViolated)
-            spdlog::error("event {} cannot be applied: {}", rows->int64(row, 0), done.error().detail);
-        else if (!done)
-            return done.error(); // it waits, and is taken again
+        const auto event = std::make_shared<Event>(rows->int64(row, Id), std::string(rows->text(row, Body)),
+                                                   std::string(rows->optionalText(row, Method).value_or("")),
+                                                   m_applying);
+        db::Arguments item;
+        item.set("provider", rows->int64(row, Provider)).set("id", providers::operationOf(event->body));
+        const auto onSubject = [this, own = event.get()](auto&, const db::Rows& subject, int at) {
+            plan(*own, subject, at);
+            return Result<void>();
+        };
+        event->steps.push_back({.query = {&sql::events::subject, item, db::Mode::Reads, onSubject}});
+        advance(event);
     }
     return rows->count() == kAtATime ? jobs::NextRun(0ms) : std::nullopt;
 }
 
-Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t event, std::int64_t provider,
-                                   const std::string& body, std::string_view savedMethod)
+void ProviderEvents::advance(const EventPtr& event)
 {
-    if (providers::reportsDispute(body)) {
-        const auto applied = connection.run(sql::events::dispute, db::Params().add(event).add(m_instance));
-        return applied ? Result<void>() : applied.error();
+    if (event->steps.empty() && event->state.empty())
+        return;
+    if (event->steps.empty()) {
+        db::Arguments item;
+        item.set("event", event->id).set("state", std::exchange(event->state, "")).set("outcome", event->outcome);
+        item.set("merchant", event->merchantId).set("key", event->key).set("payment", event->paymentId);
+        event->steps.push_back({.query = {&sql::events::end, item.set("instance", m_instance)}});
     }
-    const auto id = providers::operationOf(body);
-    if (!id)
-        return applyUnmatched(connection, event);
-    const auto rows = connection.run(sql::events::subject, db::Params().add(provider).add(*id), db::Mode::Reads);
-    if (!rows)
-        return rows.error();
-    if (rows->count() == 0) {
-        const auto postponed = connection.run(sql::events::postpone, db::Params().add(event));
-        if (!postponed)
-            return postponed.error();
-        return postponed->affected() > 0 ? Result<void>() : applyUnmatched(connection, event);
-    }
-    const auto currency = Currency::fromCode(rows->text(0, 2));
-    const auto kind = operationKindFromName(rows->text(0, 0));
+    jobs::Chore step = std::move(event->steps.front());
+    event->steps.pop_front();
+    const auto thenAdvance = [this, event](const auto& work, auto&&... arguments) -> Result<void> {
+        auto done = work ? work(arguments...) : Result<void>();
+        if (done)
+            advance(event);
+        return done;
+    };
+    if (step.run)
+        step.run = std::bind_front(thenAdvance, step.run);
+    step.query.onRow = std::bind_front(thenAdvance, step.query.onRow);
+    step.failed = [id = event->id](const Error& error) { spdlog::warn("event {} must wait: {}", id, error.detail); };
+    step.placement = {.owner = event->merchantId,
+                      .subject = event->paymentId ? std::hash<Uuid>()(*event->paymentId) : 0};
+    std::ignore = m_lane.push(std::move(step));
+}
+
+void ProviderEvents::plan(Event& event, const db::Rows& subject, int row) const
+{
+    enum Column : std::uint8_t { Kind, Amount, Code, Epoch, Merchant, Key, Payment, Reference, IsTranslated, IsStaged };
+    const auto id = providers::operationOf(event.body);
+    const auto unmatched = [&](bool mayWait) {
+        event.steps.push_back({[=, this, &event](db::Connection& own) { return applyUnmatched(own, event, mayWait); }});
+    };
+    const auto query = [&event](const sql::Statement& statement, const db::Arguments& item) {
+        event.steps.push_back({.query = {&statement, item}});
+    };
+    if (!id || subject.isNull(row, Kind) || providers::reportsDispute(event.body))
+        return unmatched(id.has_value());
+    const auto currency = Currency::fromCode(subject.text(row, Code));
+    const auto kind = operationKindFromName(subject.text(row, Kind));
     TEKIL_CHECK(currency.ok() && kind.has_value());
-    const Subject subject{.kind = *kind,
-                          .id = *id,
-                          .epoch = rows->int64(0, 3),
-                          .merchantId = rows->int64(0, 4),
-                          .key = std::string(rows->text(0, 5)),
-                          .paymentId = rows->uuid(0, 6)};
-    auto outcome = providers::classifyObject(body, *id, Money(rows->int64(0, 1), *currency), subject.kind);
+    event.merchantId = subject.int64(row, Merchant);
+    event.key = subject.text(row, Key);
+    event.paymentId = subject.uuid(row, Payment);
+    event.state = "applied";
+    auto outcome = providers::classifyObject(event.body, *id, Money(subject.int64(row, Amount), *currency), *kind);
     if (outcome.stage) // the stored body has only its mask
-        outcome.stage->method = providers::TextFields::fromJson(openToken(savedMethod, m_key).value_or(""));
-    const auto object = parseJson(body);
-    if (object && rows->boolean(0, 8) && subject.kind != OperationKind::Withdrawal) {
-        providers::AliasBatch aliases;
-        aliases.add(subject.paymentId, std::string(object->textOf("providerReference")), providers::aliasesOf(*object),
-                    true);
-        if (auto stored = aliases.store(connection); !stored)
-            return stored;
+        outcome.stage->method = providers::TextFields::fromJson(openToken(event.savedMethod, m_key).value_or(""));
+
+    if (const auto object = parseJson(event.body); object && subject.boolean(row, IsTranslated)) {
+        db::Arguments item;
+        item.set("payment", event.paymentId).set("reference", object->textOf("providerReference")).set("is_late", true);
+        for (const std::string& alias : providers::aliasesOf(*object))
+            query(sql::providers::keepAliases, db::Arguments(item).set("alias", alias));
+        // A decline counts only for the charge that Tekil sent: an abandoned one may have the same metadata.
+        // An event about a staged payment shows one of several objects, so the provider is asked for the whole.
+        if (object->textOf("status") == "changed" || (subject.boolean(row, IsStaged) && kind != OperationKind::Refund)
+            || (outcome.proof == providers::Proof::Declined && kind == OperationKind::Charge
+                && outcome.reference != subject.optionalText(row, Reference))) {
+            event.outcome = "inquiry";
+            return query(sql::events::inquire, item);
+        }
     }
-    // A translated decline counts only for the charge that Tekil sent: an abandoned one may have the same metadata.
-    // A translated event about a staged payment shows one of several objects, so the provider is asked for the whole.
-    if (object && rows->boolean(0, 8)
-        && (object->textOf("status") == "changed" || (rows->boolean(0, 9) && subject.kind != OperationKind::Refund)
-            || (outcome.proof == providers::Proof::Declined && subject.kind == OperationKind::Charge
-                && outcome.reference != rows->optionalText(0, 7)))) {
-        if (const auto due = connection.run(sql::events::inquire, db::Params().add(subject.paymentId)); !due)
-            return due.error();
-        return end(connection, event, "applied", "inquiry", &subject);
-    }
-    if (subject.id == subject.paymentId && outcome.code == "unreadable_answer" && providers::reportsMovement(body))
-        return applyUnmatched(connection, event); // a refund, reported under its payment's id
+    if (id == event.paymentId && outcome.code == "unreadable_answer" && providers::reportsMovement(event.body))
+        return unmatched(false); // a refund, reported under its payment's id
     if (outcome.code == "pending")
-        if (const auto kept = connection.run(sql::events::keepPending, db::Params().add(*id).add(outcome.reference));
-            !kept)
-            return kept.error();
-    // What proves nothing and contradicts nothing moves no due time.
-    if (outcome.proof == providers::Proof::Unknown && outcome.code != "amount_mismatch")
-        return end(connection, event, "ignored", *outcome.code, &subject);
-    const auto booked = book(connection, subject, outcome);
-    if (!booked)
-        return booked.error();
-    return end(connection, event, "applied", *booked, &subject);
+        query(sql::events::keepPending,
+              db::Arguments().set("id", id).set("code", outcome.code).set("reference", outcome.reference));
+    if (outcome.proof == providers::Proof::Unknown && outcome.code != "amount_mismatch") {
+        event.state = "ignored"; // it proves nothing and contradicts nothing, so it moves no due time
+        event.outcome = outcome.code.value_or("");
+        return;
+    }
+    event.outcome = outcome.proof == providers::Proof::Captured ? providers::successStatusOf(*kind)
+                                                                : nameOf(outcome.proof);
+    query(sql::operations::finish,
+          operations::argumentsOf({*id, subject.int64(row, Epoch), operations::Outcome::of(outcome, true), {}, {}},
+                                  m_instance, m_key));
+    event.steps.back().query.onRow = [&event](auto&, const db::Rows& finished, int at) {
+        event.outcome.append(" ").append(finished.text(at, 1)); // done or lost
+        return Result<void>();
+    };
 }
 
-Result<void> ProviderEvents::applyUnmatched(db::Connection& connection, std::int64_t event) const
+// A dispute ends its own event. An operation may not be visible yet.
+Result<void> ProviderEvents::applyUnmatched(db::Connection& connection, Event& event, bool mayWait) const
 {
-    const auto rows = connection.run(sql::events::unmatched, db::Params().add(event).add(m_instance));
-    if (!rows)
-        return rows.error();
+    const bool isDispute = providers::reportsDispute(event.body);
+    if (mayWait && !isDispute)
+        if (const auto later = connection.run(sql::events::postpone, db::Params().add(event.id));
+            !later || later->affected() > 0)
+            return later ? Result<void>() : later.error();
+    const auto rows = connection.run(isDispute ? sql::events::dispute : sql::events::unmatched,
+                                     db::Params().add(event.id).add(m_instance));
+    if (!rows || isDispute)
+        return rows ? Result<void>() : rows.error();
     const auto outcome = rows->optionalText(0, 0);
-    spdlog::warn("event {} names no payment or refund of its provider: {}", event, outcome.value_or("ignored"));
-    return end(connection, event, outcome ? "applied" : "ignored", outcome.value_or("no_such_operation"), nullptr);
-}
-
-Result<std::string> ProviderEvents::book(db::Connection& connection, const Subject& subject,
-                                         const providers::ChargeOutcome& outcome) const
-{
-    const std::string proof(outcome.proof == providers::Proof::Captured ? providers::successStatusOf(subject.kind)
-                                                                        : nameOf(outcome.proof));
-    const auto rows = operations::recordOutcomes(
-        connection, {{subject.id, subject.epoch, operations::Outcome::of(outcome, true), {}, {}}}, m_instance, m_key);
-    if (!rows)
-        return rows.error();
-    return proof + " " + std::string(rows->text(0, 1));
-}
-
-Result<void> ProviderEvents::end(db::Connection& connection, std::int64_t event, std::string_view state,
-                                 std::string_view outcome, const Subject* subject) const
-{
-    db::Params params;
-    params.add(event).add(state).add(outcome);
-    if (subject)
-        params.add(subject->merchantId).add(subject->key).add(subject->paymentId);
-    else
-        params.addNull().addNull().addNull();
-    const auto done = connection.run(sql::events::end, params.add(m_instance));
-    return done ? Result<void>() : done.error();
+    spdlog::warn("event {} names no payment or refund of its provider: {}", event.id, outcome.value_or("ignored"));
+    event.state = outcome ? "applied" : "ignored";
+    event.outcome = outcome.value_or("no_such_operation");
+    event.paymentId.reset();
+    return {};
 }
 
 } // namespace tekil::recovery

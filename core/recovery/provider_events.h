@@ -29,17 +29,11 @@ public:
     void stop() { m_lane.stop(); } // the loop has ended before
 
 private:
-    struct Subject {
-        OperationKind kind = OperationKind::Charge;
-        Uuid id;
-        std::int64_t epoch = 0;
-        std::int64_t merchantId = 0;
-        std::string key;
-        Uuid paymentId;
-    };
+    struct Event; // a stored one, while it is applied
+    using EventPtr = std::shared_ptr<Event>;
 
-    Result<void> store(db::Connection& connection, const std::string& provider, const http::Request& request,
-                       const http::Responder& responder);
+    Result<void> store(const http::Request& request, const http::Responder& responder, db::Connection& connection,
+                       const db::Rows& known, int row);
     // A signed event that is not answered yet.
     struct Delivery {
         std::int64_t provider = 0;
@@ -47,16 +41,14 @@ private:
         http::Responder responder;
     };
     Result<void> retrieve(db::Connection& connection, http::OutRequest request, const Delivery& delivery);
-    Result<void> keep(db::Connection& connection, const Result<std::string>& object, const Delivery& delivery);
+    Result<void> keep(const Result<std::string>& object, const Delivery& delivery);
+    void push(jobs::Chore chore, const http::Responder& responder);
     Result<jobs::NextRun> applyWaiting(db::Connection& connection);
-    Result<void> apply(db::Connection& connection, std::int64_t event, std::int64_t provider, const std::string& body,
-                       std::string_view savedMethod);
-    Result<void> applyUnmatched(db::Connection& connection, std::int64_t event) const;
-    Result<std::string> book(db::Connection& connection, const Subject& subject,
-                             const providers::ChargeOutcome& outcome) const;
-    Result<void> end(db::Connection& connection, std::int64_t event, std::string_view state, std::string_view outcome,
-                     const Subject* subject) const;
+    void plan(Event& event, const db::Rows& subject, int row) const;
+    Result<void> applyUnmatched(db::Connection& connection, Event& event, bool mayWait) const;
+    void advance(const EventPtr& event);
 
+    const std::shared_ptr<bool> m_applying = std::make_shared<bool>(); // its use count includes each Event
     const Uuid m_instance;
     const std::optional<SecretsKey> m_key;
     providers::ProviderRegistry& m_providers;

@@ -1,6 +1,7 @@
 // What an engine would do, step by step.
 #include "tests/support/payment_seed.h"
 
+#include "tests/support/claim_statement.h"
 #include "tests/support/paths.h"
 #include "tests/support/scratch.h"
 
@@ -11,11 +12,6 @@ namespace tekil::test {
 namespace {
 
 const std::string kInstance = "'00000000-0000-7000-8000-0000000000ff'";
-
-std::string claimStatement()
-{
-    return contentOf(sourceDirectory() + "/sql/queries/operations/claim.sql");
-}
 
 } // namespace
 
@@ -56,7 +52,7 @@ std::string PaymentSeed::payment(const std::string& state, const std::string& in
                    + "')],array[null]::bigint[],array[null]::text[],'{C-20418}','{sale}','{" + invoice + "}','{f}','{"
                    + std::to_string(amountMinor) + "}','{TRY}',array[null]::text[],1::smallint," + kInstance
                    + ",'30 seconds','{}','{}','{}','{}','{}','{payment}','{}','{}','{}','{}','{}')");
-    m_database.sql("select * from tekil.accept_payments(" + one + ",'{1}'," + kInstance + ")");
+    m_database.sql("select * from tekil.accept_claims(true, " + one + ",'{1}'," + kInstance + ")");
     m_database.sql("select * from tekil.open_attempts(" + one + ",'{1}','{\"{\\\"amount\\\":\\\"1000.00\\\"}\"}',"
                    + kInstance + ",'30 s','1 s')");
     if (state != "Processing")

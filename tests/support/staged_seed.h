@@ -1,6 +1,7 @@
 // Authorizations and checkouts of a database's first merchant, made by the SQL routines that the engine calls.
 #pragma once
 
+#include "tests/support/claim_statement.h"
 #include "tests/support/cluster.h"
 #include "tests/support/paths.h"
 
@@ -79,11 +80,9 @@ private:
     std::string start(const std::string& kind, const std::string& checkout, const std::string& outcome,
                       const std::string& invoice, std::int64_t amountMinor) const
     {
-        std::ifstream file(sourceDirectory() + "/sql/queries/operations/claim.sql");
-        const std::string claim(std::istreambuf_iterator<char>(file), {});
         std::string id = m_database.sql("select gen_random_uuid()");
         const std::string one = "'{" + id + "}'";
-        m_database.sql("prepare claim as " + claim + ";execute claim('{"
+        m_database.sql("prepare claim as " + claimStatement() + ";execute claim('{"
                        + m_database.sql("select min(merchant_id) from tekil.merchant") + "}','{shop-" + invoice + "}',"
                        + one + ",array[sha256('" + id + "')],'{}','{}','{C-20418}','{sale}','{" + invoice
                        + "}','{f}','{" + std::to_string(amountMinor) + "}','{TRY}','{}',1::smallint," + kInstance

@@ -1,2 +1,3 @@
--- Records that the provider reported an operation as pending. See tekil.keep_reports.
-select tekil.keep_reports(array[$1::uuid], array['pending'], array[$2::text])
+-- Records that the provider reported operations as pending. See tekil.keep_reports.
+-- parameters: id[] code[] reference[]
+select tekil.keep_reports(:id, :code, :reference)

@@ -1,4 +1,6 @@
--- Stores an event before it is answered; the same content again is the same row.
+-- Stores events before they are acknowledged; the same content again is the same row.
+-- parameters: provider[] hash[] body[] method[]
 insert into tekil.provider_event (provider_id, content_hash, body, received_at, next_at, payment_method)
-values ($1, $2::bytea, tekil.mask_payment_method($3), clock_timestamp(), clock_timestamp(), $4)
+select i.provider, i.hash, tekil.mask_payment_method(i.body), clock_timestamp(), clock_timestamp(), i.method
+  from unnest(:provider::bigint[], :hash::bytea[], :body::text[], :method::text[]) i (provider, hash, body, method)
 on conflict (provider_id, content_hash) do nothing

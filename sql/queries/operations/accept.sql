@@ -1,3 +1,4 @@
--- Accepts claims of the kind $9, and opens the first attempt of those with a request body in $5. See tekil.accept_operations.
-select * from tekil.accept_operations($9::text, $1::uuid[], $2::bigint[], $3::uuid, $4::boolean, $5::text[], $6::int[],
-                  $7::interval, $8::interval)
+-- Accepts claims, and opens the first attempt of those with a request body. See tekil.accept_claims.
+-- parameters: id[] epoch[] instance announce body[] provider_version[] lease margin only_payments
+select operation_id, outcome, first_operation_id, response_status, response_body, send_before, remaining_us, payment_reference
+  from tekil.accept_claims(:only_payments, :id, :epoch, :instance, :announce, :body, :provider_version, :lease, :margin)

@@ -1,20 +1,25 @@
 -- Resolves the defaults of new requests, and claims the keys of those that may be executed. operations.read_back explains the rest.
--- Nothing is claimed for the providers in $17: this engine takes on no new work for them at present.
+-- Nothing is claimed for the providers in :closed_providers: this engine takes on no new work for them at present.
 -- It is null for requests that are written again after lost commits, which a pause does not stop either.
--- A token payment ($18) or a checkout ($24) has no payer. $25 lists the features that a generic provider must have.
--- $21 lists, for each request, the provider kinds that cannot take it.
--- An operation on an existing payment ($23) has that payment's account and provider, which need no check.
+-- A token payment (:method) or a checkout (:checkout) has no payer. :features lists the features that a generic provider must have.
+-- :refusing_kinds lists, for each request, the provider kinds that cannot take it.
+-- An operation on an existing payment (:payment) has that payment's account and provider, which need no check.
 -- A withdrawal's account is checked by its accept.
 -- offset 0: what a request needs is looked up by key for each, however small the tables looked when this was planned.
+-- parameters: merchant[] key[] id[] hash[] account[] provider[] customer[] type[] invoice[] is_number[] amount[] currency[]
+-- parameters: description[] hash_version instance lease closed_providers method[] buyer[] credit_account[] refusing_kinds[] kind[]
+-- parameters: payment[] checkout[] features[] destination[] metadata[]
 select * from tekil.claim_keys(array(
-select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_id, $14::smallint, i.request_hash,
+select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_id, :hash_version::smallint, i.request_hash,
             case when i.kind = 'withdrawal' then i.account_id when not t.by_card then w.account_id end,
             v.provider_id, i.customer_id, i.payment_type, i.invoice_id,
             i.invoice_is_number, i.amount_minor, i.currency, i.description, i.payment_method, i.buyer, i.credit_account_id,
             i.checkout, i.destination, i.metadata)::tekil.claim_row
-  from unnest($1::bigint[], $2::text[], $3::uuid[], $4::bytea[], $5::bigint[], $6::text[], $7::text[], $8::text[], $9::text[],
-              $10::boolean[], $11::bigint[], $12::text[], $13::text[], $18::text[], $19::text[], $20::bigint[], $21::text[],
-              $22::text[], $23::uuid[], $24::text[], $25::text[], $26::text[], $27::text[])
+  from unnest(:merchant::bigint[], :key::text[], :id::uuid[], :hash::bytea[], :account::bigint[], :provider::text[], :customer::text[],
+    :type::text[], :invoice::text[],
+              :is_number::boolean[], :amount::bigint[], :currency::text[], :description::text[], :method::text[], :buyer::text[],
+              :credit_account::bigint[], :refusing_kinds::text[],
+              :kind::text[], :payment::uuid[], :checkout::text[], :features::text[], :destination::text[], :metadata::text[])
        as i (merchant_id, idempotency_key, operation_id, request_hash, account_id, provider_name, customer_id, payment_type, invoice_id,
              invoice_is_number, amount_minor, currency, description, payment_method, buyer, credit_account_id, refusing_kinds,
              kind, payment_id, checkout, features, destination, metadata)
@@ -32,8 +37,8 @@ select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_
        select x.provider_id, x.kind, x.disabled, x.features from tekil.provider x
         where x.provider_id = case when i.provider_name is null then m.default_provider_id
             else (select n.provider_id from tekil.provider n where n.name = i.provider_name) end offset 0) v
- where ($17::bigint[] is null
-        or v.provider_id <> all ($17::bigint[])
+ where (:closed_providers::bigint[] is null
+        or v.provider_id <> all (:closed_providers::bigint[])
            and (i.kind not in ('refund', 'withdrawal') or not exists (select from tekil.outgoing_pause p where p.only_row)))
    and (v.kind = any (string_to_array(i.refusing_kinds, ','))) is not true
    and (i.payment_id is not null
@@ -46,4 +51,4 @@ select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_
                               * 10::numeric ^ (select x.exponent from tekil.currency x where x.code = i.currency))
                          and a.account_id is not distinct from w.account_id
                          and (t.by_card or not a.is_wallet or v.kind = 'internal') end)
-), $15::uuid, $16::interval)
+), :instance::uuid, :lease::interval)

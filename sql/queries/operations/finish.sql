@@ -1,4 +1,7 @@
 -- Records the outcomes of attempts and inquiries. See tekil.finish_operations.
+-- parameters: id[] epoch[] attempt[] outcome[] reference[] code[] http_status[] response[] instance is_inquiry[] sent_after_us[]
+-- parameters: is_late[] details[]
 select operation_id, result, status, response_status, response_body
-  from tekil.finish_operations($1::uuid[], $2::bigint[], $3::int[], $4::text[], $5::text[], $6::text[], $7::int[], $8::text[],
-           $9::uuid, $10::boolean[], $11::bigint[], $12::boolean[], $13::text[])
+  from tekil.finish_operations(:id::uuid[], :epoch::bigint[], :attempt::int[], :outcome::text[], :reference::text[], :code::text[],
+    :http_status::int[], :response::text[],
+           :instance::uuid, :is_inquiry::boolean[], :sent_after_us::bigint[], :is_late::boolean[], :details::text[])

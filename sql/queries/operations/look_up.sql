@@ -1,8 +1,9 @@
--- The current state of merchants' own operations of the kinds $4, by id or by key; 'payment' also finds a staged one. A payment
+-- The current state of merchants' own operations of the kinds :kind, by id or by key; 'payment' also finds a staged one. A payment
 -- outlives its key's record; of a key that was used again, the latest one is found. Any other kind that has ended gets its
 -- stored response. The refunded amount is not part of the body, which is also a response.
+-- parameters: merchant[] id[] key[] kind[]
 with input as (
-    select * from unnest($1::bigint[], $2::uuid[], $3::text[], $4::text[]) with ordinality
+    select * from unnest(:merchant::bigint[], :id::uuid[], :key::text[], :kind::text[]) with ordinality
         as i (merchant_id, operation_id, idempotency_key, kind, ord)),
 found as (
     select i.ord, i.kind as wanted, r.* from input i
@@ -37,11 +38,13 @@ select i.ord, p.operation_id,
        null, p.status, p.provider_id, null, 0, false
   from input i
  cross join lateral (
-       select x.operation_id, x.stage, x.status, x.invoice_id, x.invoice_is_number, x.amount_minor, x.currency, x.provider_reference, x.decline_code,
+       select x.operation_id, x.stage, x.status, x.invoice_id, x.invoice_is_number, x.amount_minor, x.currency, x.provider_reference,
+       x.decline_code,
               x.failure_code, x.created_at, x.completed_at, x.metadata, x.captured_minor, x.refunded_minor, x.provider_id
          from tekil.payment x where x.operation_id = i.operation_id and x.merchant_id = i.merchant_id
        union all
-       (select x.operation_id, x.stage, x.status, x.invoice_id, x.invoice_is_number, x.amount_minor, x.currency, x.provider_reference, x.decline_code,
+       (select x.operation_id, x.stage, x.status, x.invoice_id, x.invoice_is_number, x.amount_minor, x.currency, x.provider_reference,
+       x.decline_code,
                x.failure_code, x.created_at, x.completed_at, x.metadata, x.captured_minor, x.refunded_minor, x.provider_id
           from (select * from tekil.payment_by_key k where k.idempotency_key = i.idempotency_key offset 0) x
          where i.operation_id is null and x.merchant_id = i.merchant_id order by x.created_at desc limit 1)) p

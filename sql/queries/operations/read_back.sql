@@ -1,13 +1,14 @@
 -- Why each request was not claimed. It is a statement of its own, because a claim's snapshot misses the record that it waited for.
 -- The verdict is that of the key's first request (mismatch | expired | replay | duplicate), or else the first failed check.
 -- Where a payment's record has lost its hash or is gone for good, the payment's invoice and amount decide.
--- $3 is the payer or the credited account, and 0 if the request has neither. A withdrawal that awaits approval repeats its 202.
+-- :account is the payer or the credited account, and 0 if the request has neither. A withdrawal that awaits approval repeats its 202.
+-- parameters: merchant[] key[] account[] provider[] amount[] currency[] invoice[] payment[] hash[] hash_version by_card[] features[]
 select case when r.operation_id is null and m.merchant_id is null then 'merchant_disabled'
             when p.operation_id is not null and (r.operation_id is null or r.operation_id = p.operation_id) then
                  case when i.payment_id is null and (p.invoice_id, p.amount_minor, p.currency) = (i.invoice_id, i.amount_minor, i.currency)
                       then 'expired' else 'mismatch' end
             when r.operation_id is not null then
-                 case when (r.hash_version, r.request_hash) = ($10::smallint, i.request_hash)
+                 case when (r.hash_version, r.request_hash) = (:hash_version::smallint, i.request_hash)
                       then case when h.body is null then r.on_repeat else 'replay' end else 'mismatch' end
             when k.refusal is not null then 'key_refused'
             when i.payment_id is not null then null
@@ -28,8 +29,9 @@ select case when r.operation_id is null and m.merchant_id is null then 'merchant
        r.status, coalesce(r.provider_id, v.provider_id), (extract(epoch from r.locked_until - clock_timestamp()) * 1000)::bigint,
        (extract(epoch from clock_timestamp() - r.created_at) * 1000)::bigint, r.lease_holder is not null,
        exists (select from tekil.outgoing_pause x where x.only_row)
-  from unnest($1::bigint[], $2::text[], $3::bigint[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::uuid[], $9::bytea[],
-              $11::boolean[], $12::text[]) with ordinality
+  from unnest(:merchant::bigint[], :key::text[], :account::bigint[], :provider::text[], :amount::bigint[], :currency::text[],
+    :invoice::text[], :payment::uuid[], :hash::bytea[],
+              :by_card::boolean[], :features::text[]) with ordinality
        as i (merchant_id, idempotency_key, account_id, provider_name, amount_minor, currency, invoice_id, payment_id, request_hash,
              has_token, features, ord)
   left join tekil.key_response_of(i.merchant_id, i.idempotency_key) r on true

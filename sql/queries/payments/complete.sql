@@ -1,2 +1,4 @@
 -- Finishes the ordinary charges of a batch. See tekil.complete_charges.
-select operation_id, response_body from tekil.complete_charges($1::uuid[], $2::text[], $3::int[], $4::text[], $5::uuid, $6::boolean)
+-- parameters: id[] reference[] http_status[] response[] instance announce
+select operation_id, response_body from tekil.complete_charges(:id::uuid[], :reference::text[], :http_status::int[], :response::text[],
+    :instance::uuid, :announce::boolean)

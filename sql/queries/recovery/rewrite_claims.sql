@@ -1,2 +1,3 @@
 -- Accepts remembered claims again after lost commits. See tekil.rewrite_claims.
-select tekil.rewrite_claims($1::uuid[], $2::bigint[], $3::text[], $4::text[], $5::text[], $6)
+-- parameters: id[] age_ms[] outcome[] reference[] code[] instance
+select tekil.rewrite_claims(:id::uuid[], :age_ms::bigint[], :outcome::text[], :reference::text[], :code::text[], :instance)

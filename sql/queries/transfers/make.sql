@@ -1,2 +1,10 @@
--- Makes a transfer, once per idempotency key. See tekil.make_transfer.
-select * from tekil.make_transfer($1, $2, $3, $4::smallint, $5::bytea, $6, $7, $8, $9, $10, $11, $12, $13)
+-- Makes transfers, once per idempotency key, and returns their outcomes in order. See tekil.make_transfers.
+-- parameters: merchant[] key[] id[] hash[] reference[] source[] target[] amount[] currency[] description[] metadata[] hash_version instance
+select t.outcome, t.first_id, t.response_status, t.body
+  from tekil.make_transfers(array(
+       select row (i.merchant, i.key, i.id, 'transfer', null, :hash_version::smallint, i.hash, i.source, null, null, null, i.reference, false,
+                   i.amount, i.currency, i.description, null, null, i.target, null, null, i.metadata)::tekil.claim_row
+         from unnest(:merchant::bigint[], :key::text[], :id::uuid[], :hash::bytea[], :reference::text[], :source::bigint[], :target::bigint[],
+                     :amount::bigint[], :currency::text[], :description::text[], :metadata::text[])
+              i (merchant, key, id, hash, reference, source, target, amount, currency, description, metadata)), :instance) t
+ order by array_position(:id, t.operation_id)

@@ -196,8 +196,9 @@ private:
     std::string store(const std::string& body)
     {
         const Sha256 hash = sha256(body);
-        must(engine.run(sql::events::store,
-                        db::Params().add(provider).add(std::span<const std::uint8_t>(hash)).add(body).addNull()));
+        must(engine.run(
+            sql::events::store,
+            db::Params().add(std::vector{provider}).add(std::vector{hash}).add(std::vector{body}).addNull()));
         return sql("select max(event_id) from tekil.provider_event");
     }
 

@@ -53,7 +53,7 @@ private Q_SLOTS:
                                           {"T", Money(100, *Currency::fromCode("TRY")), std::stoll(m_shop->collection),
                                            std::stoll(m_shop->books.wallet)}};
         for (int i = 0; i < 2; ++i) {
-            const auto response = must(payments::makeTransfer(m_shop->books.engine, transfer, m_shop->books.instance));
+            const auto response = m_shop->transferAll({transfer}).front();
             QVERIFY(response.status == 201 && !response.replayed);
         }
         QCOMPARE(m_shop->funds(), "99/0"s);

@@ -36,14 +36,14 @@ public:
     void report(const OperationPtr& operation, const std::string& status, const std::string& amount = {},
                 const std::string& reference = {})
     {
-        must(operations::recordOutcomes(
-            books.engine,
-            {{operation->id,
-              0,
-              operations::Outcome::of(outcomeOf(*operation, status, amount, reference), true),
-              {},
-              {}}},
-            books.instance, context.options.secretsKey));
+        must(db::runBatch(
+            books.engine, sql::operations::finish,
+            {operations::argumentsOf({operation->id,
+                                      0,
+                                      operations::Outcome::of(outcomeOf(*operation, status, amount, reference), true),
+                                      {},
+                                      {}},
+                                     books.instance, context.options.secretsKey)}));
     }
     static providers::ChargeOutcome outcomeOf(const operations::Operation& operation, const std::string& status,
                                               const std::string& amount = {}, const std::string& reference = {})
@@ -94,8 +94,21 @@ public:
         const auto request = must(payments::readTransferRequest(R"({"currency":"TRY","reference":")" + reference
                                                                 + R"(","fromAccountId":)" + from + R"(,"toAccountId":)"
                                                                 + to + R"(,"amount":")" + amount + "\"}"));
-        return must(payments::makeTransfer(connection ? *connection : books.engine, {books.merchant, key, request},
-                                           books.instance));
+        return transferAll({{books.merchant, key, request}}, connection).front();
+    }
+
+    // As one batch.
+    std::vector<operations::Response> transferAll(const std::vector<payments::Transfer>& transfers,
+                                                  db::Connection* connection = nullptr)
+    {
+        std::vector<db::Arguments> items;
+        for (const payments::Transfer& each : transfers)
+            items.push_back(argumentsOf(each, books.instance));
+        const auto rows = must(db::runBatch(connection ? *connection : books.engine, sql::transfers::make, items));
+        std::vector<operations::Response> responses;
+        for (int row = 0; row < rows.count(); ++row)
+            responses.push_back(payments::transferResponse(rows, row));
+        return responses;
     }
 
     const std::string collection = books.sql("select account_id from tekil.account where purpose = 'collection'");

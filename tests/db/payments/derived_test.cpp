@@ -24,7 +24,7 @@ bool acceptAndSend(Books& books, const Wanted& wanted, const std::string& body, 
     db::Params params;
     params.add(std::vector<Uuid>{wanted.id}).add(std::vector<std::int64_t>{1}).add(books.instance).add(false);
     params.add(std::vector<std::string>{body}).add(std::vector<std::int64_t>{version}).add("30 s").add("500 ms");
-    return !must(books.engine.run(sql::operations::accept, params.add("payment"))).isNull(0, 5);
+    return !must(books.engine.run(sql::operations::accept, params.add(true))).isNull(0, 5);
 }
 
 const std::string kAnswerFacts
@@ -172,7 +172,7 @@ private Q_SLOTS:
                                            "host=" + cutter.directory()
                                                + " port=5432 user=tekil_engine dbname=" + desk.books.database.name());
         desk.till->pay({.invoice = "1"});
-        cutter.arm(std::string(sql::payments::acceptCharges.name));
+        cutter.arm(std::string(sql::operations::accept.name));
         QCOMPARE(desk.till->pay({.invoice = "2"}).status, 201);
         QCOMPARE(cutter.cuts(), 1);
         QCOMPARE(desk.books.sql("select send_before is not null from tekil.payment where invoice_id = '2'"), "t"s);

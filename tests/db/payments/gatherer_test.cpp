@@ -104,6 +104,7 @@ void GathererTest::aLonePaymentIsABatchOfItsOwn()
 void GathererTest::whatGathersWhileABatchRunsIsTheNextBatch()
 {
     Desk desk(100'000);
+    desk.till = std::make_unique<Till>(desk.books, desk.books.database.dsn(), 10'000, 1, std::chrono::minutes(1));
     HeldAccount held(desk);
     auto first = desk.till->submit({.invoice = "first"});
     QVERIFY(someLaneWaits(desk));
@@ -415,7 +416,7 @@ void GathererTest::aCommitWithoutAnAnswerIsDoneAndToldOnce_data()
 {
     QTest::addColumn<QString>("statement");
     for (const auto& statement :
-         {sql::operations::claim, sql::payments::acceptCharges, sql::operations::openAttempts, sql::payments::complete})
+         {sql::operations::claim, sql::operations::accept, sql::operations::openAttempts, sql::payments::complete})
         QTest::newRow(std::string(statement.name).c_str()) << QString::fromStdString(std::string(statement.name));
 }
 

@@ -26,7 +26,8 @@ struct Order {
 // One engine's pipeline on somebody's books.
 class Till {
 public:
-    Till(const Books& books, std::string dsn, std::size_t maxInFlight = 10'000, std::size_t stepWorkers = 1)
+    Till(const Books& books, std::string dsn, std::size_t maxInFlight = 10'000, std::size_t stepWorkers = 1,
+         std::chrono::milliseconds lockWait = operations::Options().lockWait)
         : m_merchant(books.merchant), m_pipeline(m_loop, m_providers,
                                                  {.dsn = std::move(dsn),
                                                   .instance = Uuid::next(),
@@ -34,7 +35,8 @@ public:
                                                                 .target = kQueueTarget,
                                                                 .burst = kQueueTarget * 2,
                                                                 .longest = kQueueTarget * 4},
-                                                  .stepWorkers = stepWorkers})
+                                                  .stepWorkers = stepWorkers,
+                                                  .lockWait = lockWait})
     {
     }
     ~Till() { stop(); }

@@ -6,9 +6,8 @@
 #include "core/operations/claim_step.h"
 #include "core/operations/finish_step.h"
 #include "core/operations/status_reader.h"
+#include "core/payments/follow_up.h"
 #include "core/payments/outgoing_request.h"
-#include "core/payments/step_submission.h"
-#include "core/refunds/refund_submission.h"
 #include "tests/db/refunds/refund_books.h"
 
 namespace tekil::test {
@@ -49,8 +48,12 @@ public:
         case OperationKind::Refund: break;
         }
         const auto request = must(payments::readRefundRequest("{" + money + "}"));
-        return from(std::get<operations::Submission>(
-            must(refunds::submissionOf(books.engine, books.merchant, key, books.paid.id, request))));
+        return followUp({books.merchant, key, books.paid.id, request});
+    }
+    OperationPtr followUp(const payments::FollowUp& wanted)
+    {
+        const auto rows = must(db::runBatch(books.engine, sql::payments::target, {wanted.arguments()}));
+        return from(std::get<operations::Submission>(wanted.resolve(rows, 0)));
     }
     OperationPtr payment(const std::string& key, const std::string& members)
     {
@@ -67,8 +70,7 @@ public:
     }
     OperationPtr step(OperationKind kind, const std::string& key, Uuid paymentId, const std::string& body = "{}")
     {
-        return from(must(payments::submissionOf(books.engine, books.merchant, key, paymentId,
-                                                must(payments::readStepRequest(body, kind)))));
+        return followUp({books.merchant, key, paymentId, must(payments::readStepRequest(body, kind))});
     }
 
     template <class AnyStep>

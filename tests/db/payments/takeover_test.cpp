@@ -36,7 +36,7 @@ private Q_SLOTS:
     void cleanup() { QCOMPARE(m_books->judge(), std::string()); }
 
     void ofTwentyTakersOneGetsTheLease();
-    void aLeaseCountsFromWhenItsLockWasHad_data();
+    void aRenewalSkipsALockedRecordAndKeepsItsLease();
     void aLeaseCountsFromWhenItsLockWasHad();
     void whatHasEndedIsNeverTaken();
     void eachProviderHasItsOwnPlaces();
@@ -91,17 +91,26 @@ void TakeoverTest::ofTwentyTakersOneGetsTheLease()
     QCOMPARE(m_books->sql("select count(*) from tekil.key_event where kind = 'takeover'"), std::string("25"));
 }
 
-void TakeoverTest::aLeaseCountsFromWhenItsLockWasHad_data()
+void TakeoverTest::aRenewalSkipsALockedRecordAndKeepsItsLease()
 {
-    QTest::addColumn<bool>("renews");
-    QTest::newRow("renewal") << true;
-    QTest::newRow("attempt") << false;
+    const Wanted locked = m_books->sent("1", 1'000), free = m_books->sent("2", 1'000);
+    expire();
+    db::Connection other = connectTo(m_books->database);
+    must(other.exec("begin; select from tekil.idempotency_record where invoice_id = '1' for no key update"));
+    db::Params params;
+    params.add(std::vector{locked.id, free.id}).add(Numbers{1, 1}).add("1 hour");
+    const db::Rows rows = must(m_books->engine.run(sql::operations::renewLeases, params));
+    QCOMPARE(rows.count(), 2);
+    for (int row = 0; row < 2; ++row)
+        QCOMPARE(rows.boolean(row, 1), rows.uuid(row, 0) == free.id);
+    QCOMPARE(
+        m_books->sql("select string_agg(invoice_id, ' ') from tekil.idempotency_record where locked_until > now()"),
+        std::string("2"));
 }
 
 // B34: now() is the start of the transaction, and the lock may have been waited for since.
 void TakeoverTest::aLeaseCountsFromWhenItsLockWasHad()
 {
-    QFETCH(bool, renews);
     const Wanted waiting{.key = "K", .invoice = "1", .amountMinor = 1'000};
     QCOMPARE(m_books->claim({waiting}), 1);
     m_books->accept({waiting});
@@ -109,13 +118,7 @@ void TakeoverTest::aLeaseCountsFromWhenItsLockWasHad()
     db::Connection other = connectTo(m_books->database);
     auto holding = must(db::Transaction::begin(other));
     must(holding.exec("select from tekil.idempotency_record for no key update"));
-    auto run = std::async(std::launch::async, [&] {
-        if (!renews)
-            return m_books->openAttempt(waiting.id).empty() ? 0 : 1;
-        db::Params params;
-        params.add(std::vector<Uuid>{waiting.id}).add(Numbers{1}).add("30 s");
-        return must(m_books->engine.run(sql::operations::renewLeases, params)).count();
-    });
+    auto run = std::async(std::launch::async, [&] { return m_books->openAttempt(waiting.id).empty() ? 0 : 1; });
     QVERIFY(waitForALock(*m_books));
     m_books->sql("create table public.released as select clock_timestamp() as at");
     QVERIFY(holding.commit().ok());

@@ -68,9 +68,10 @@ public:
     // An event, or the response to a later inquiry.
     void report(const OperationPtr& operation, const Said& said)
     {
-        must(operations::recordOutcomes(
-            books.engine, {{operation->id, 0, operations::Outcome::of(outcomeOf(*operation, said), true), {}, {}}},
-            books.instance, context.options.secretsKey));
+        must(db::runBatch(books.engine, sql::operations::finish,
+                          {operations::argumentsOf(
+                              {operation->id, 0, operations::Outcome::of(outcomeOf(*operation, said), true), {}, {}},
+                              books.instance, context.options.secretsKey)}));
     }
     // The same request again: its HTTP status and the payment's.
     std::string repeat(const OperationPtr& operation, std::string_view alsoMember = {})

@@ -1,0 +1,61 @@
+#include "core/payments/follow_up.h"
+
+namespace tekil::payments {
+
+db::Arguments FollowUp::arguments() const
+{
+    const auto* refund = std::get_if<RefundRequest>(&request);
+    db::Arguments item;
+    item.set("merchant", merchantId).set("payment", paymentId).set("key", key).set("is_refund", refund != nullptr);
+    item.set("reason", refund ? refund->reason : std::nullopt);
+    return item.set("metadata", refund ? refund->metadata : std::nullopt);
+}
+
+std::variant<operations::Submission, operations::Response> FollowUp::resolve(const db::Rows& rows, int row) const
+{
+    using operations::refused, operations::Response;
+    enum Column : std::uint8_t {
+        IsAllowed,
+        Code,
+        Amount,
+        Provider,
+        Account,
+        Type,
+        Invoice,
+        IsNumber,
+        Earlier,
+        ItsAmount
+    };
+    if (!rows.boolean(row, IsAllowed))
+        return refused(ErrorCode::Forbidden,
+                       "API refunds are off for this merchant; operators request them in the console");
+    if (rows.isNull(row, Code))
+        return refused(ErrorCode::NotFound, "this merchant has no such payment");
+    const auto* refund = std::get_if<RefundRequest>(&request);
+    const auto currency = Currency::fromCode(rows.text(row, Code));
+    const auto amount = !currency ? currency.error()
+                        : refund  ? amountOf(*refund, *currency)
+                                  : amountOf(std::get<StepRequest>(request), Money(rows.int64(row, Amount), *currency));
+    if (!amount)
+        return Response{.error = amount.error()};
+    if (const auto earlier = rows.optionalUuid(row, Earlier)) {
+        const bool isSame = rows.optionalInt64(row, ItsAmount) == amount->minor();
+        return Response{.kind = isSame ? Response::Kind::Expired : Response::Kind::Mismatch, .operationId = *earlier};
+    }
+    return operations::Submission{
+        .merchantId = merchantId,
+        .key = key,
+        .request = {.invoiceId = std::string(rows.text(row, Invoice)),
+                    .invoiceIsNumber = rows.boolean(row, IsNumber),
+                    .amount = *amount,
+                    .accountId = rows.int64(row, Account),
+                    .paymentType = std::string(rows.text(row, Type)),
+                    .description = refund ? refund->reason : std::nullopt,
+                    .provider = std::string(rows.text(row, Provider)),
+                    .kind = refund ? OperationKind::Refund : std::get<StepRequest>(request).kind,
+                    .paymentId = paymentId,
+                    .metadata = refund ? refund->metadata : std::nullopt},
+        .hash = std::visit([&](const auto& each) { return canonicalHash(each, paymentId.text(), *amount); }, request)};
+}
+
+} // namespace tekil::payments
