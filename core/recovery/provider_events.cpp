@@ -12,9 +12,6 @@
 
 #include <spdlog/spdlog.h>
 
-#include <optional>
-#include <vector>
-
 namespace tekil::recovery {
 
 namespace {
@@ -240,8 +237,8 @@ Result<void> ProviderEvents::keep(const Result<std::string>& object, const Deliv
 // Its steps run in order, each in a batch with those of other events. After a failure it is taken again later.
 struct ProviderEvents::Event {
     std::int64_t id = 0;
-    std::string body, savedMethod;
-    std::shared_ptr<bool> counted;
+    std::string body, savedMethod = {};
+    EventPtr next = {}; // of the same payment; it must not overtake this one
     std::deque<jobs::Chore> steps = {};
     std::int64_t merchantId = 0;
     std::string key = {};
@@ -252,23 +249,27 @@ struct ProviderEvents::Event {
 Result<jobs::NextRun> ProviderEvents::applyWaiting(db::Connection& connection)
 {
     enum Column : std::uint8_t { Id, Provider, Body, Method };
-    if (m_applying.use_count() > 4 * kAtATime)
+    std::erase_if(m_latest, [](const auto& entry) { return entry.second.expired(); });
+    if (m_latest.size() > 4 * kAtATime)
         return jobs::NextRun(10ms);
     const auto rows = connection.run(sql::events::take, db::Params().add(kAtATime));
     if (!rows)
         return rows.error();
+    std::vector<db::Arguments> items(static_cast<std::size_t>(rows->count()));
+    for (int row = 0; row < rows->count(); ++row)
+        items[row].set("provider", rows->int64(row, Provider)).set("id", providers::operationOf(rows->text(row, Body)));
+    const auto subjects = db::runBatch(connection, sql::events::subject, items, db::Mode::Reads);
+    if (!subjects)
+        return subjects.error();
     for (int row = 0; row < rows->count(); ++row) {
-        const auto event = std::make_shared<Event>(rows->int64(row, Id), std::string(rows->text(row, Body)),
-                                                   std::string(rows->optionalText(row, Method).value_or("")),
-                                                   m_applying);
-        db::Arguments item;
-        item.set("provider", rows->int64(row, Provider)).set("id", providers::operationOf(event->body));
-        const auto onSubject = [this, own = event.get()](auto&, const db::Rows& subject, int at) {
-            plan(*own, subject, at);
-            return Result<void>();
-        };
-        event->steps.push_back({.query = {&sql::events::subject, item, db::Mode::Reads, onSubject}});
-        advance(event);
+        const auto event = std::make_shared<Event>(rows->int64(row, Id), std::string(rows->text(row, Body)));
+        event->savedMethod = rows->optionalText(row, Method).value_or("");
+        plan(*event, *subjects, row);
+        const EventPtr earlier = std::exchange(m_latest[event->paymentId.value_or(Uuid::next())], event).lock();
+        if (earlier)
+            earlier->next = event;
+        else
+            advance(event);
     }
     return rows->count() == kAtATime ? jobs::NextRun(0ms) : std::nullopt;
 }
@@ -276,7 +277,7 @@ Result<jobs::NextRun> ProviderEvents::applyWaiting(db::Connection& connection)
 void ProviderEvents::advance(const EventPtr& event)
 {
     if (event->steps.empty() && event->state.empty())
-        return;
+        return event->next ? advance(event->next) : void();
     if (event->steps.empty()) {
         db::Arguments item;
         item.set("event", event->id).set("state", std::exchange(event->state, "")).set("outcome", event->outcome);
@@ -295,8 +296,7 @@ void ProviderEvents::advance(const EventPtr& event)
         step.run = std::bind_front(thenAdvance, step.run);
     step.query.onRow = std::bind_front(thenAdvance, step.query.onRow);
     step.failed = [id = event->id](const Error& error) { spdlog::warn("event {} must wait: {}", id, error.detail); };
-    step.placement = {.owner = event->merchantId,
-                      .subject = event->paymentId ? std::hash<Uuid>()(*event->paymentId) : 0};
+    step.placement.owner = event->merchantId;
     std::ignore = m_lane.push(std::move(step));
 }
 
@@ -310,14 +310,14 @@ void ProviderEvents::plan(Event& event, const db::Rows& subject, int row) const
     const auto query = [&event](const sql::Statement& statement, const db::Arguments& item) {
         event.steps.push_back({.query = {&statement, item}});
     };
+    event.merchantId = subject.optionalInt64(row, Merchant).value_or(0);
+    event.key = subject.optionalText(row, Key).value_or("");
+    event.paymentId = subject.optionalUuid(row, Payment);
     if (!id || subject.isNull(row, Kind) || providers::reportsDispute(event.body))
         return unmatched(id.has_value());
     const auto currency = Currency::fromCode(subject.text(row, Code));
     const auto kind = operationKindFromName(subject.text(row, Kind));
     TEKIL_CHECK(currency.ok() && kind.has_value());
-    event.merchantId = subject.int64(row, Merchant);
-    event.key = subject.text(row, Key);
-    event.paymentId = subject.uuid(row, Payment);
     event.state = "applied";
     auto outcome = providers::classifyObject(event.body, *id, Money(subject.int64(row, Amount), *currency), *kind);
     if (outcome.stage) // the stored body has only its mask

@@ -48,7 +48,7 @@ private:
     Result<void> applyUnmatched(db::Connection& connection, Event& event, bool mayWait) const;
     void advance(const EventPtr& event);
 
-    const std::shared_ptr<bool> m_applying = std::make_shared<bool>(); // its use count includes each Event
+    std::unordered_map<Uuid, std::weak_ptr<Event>> m_latest; // by payment, while it is applied; of the lane's thread
     const Uuid m_instance;
     const std::optional<SecretsKey> m_key;
     providers::ProviderRegistry& m_providers;

@@ -72,6 +72,17 @@ private Q_SLOTS:
         QCOMPARE(transfer({60, 60, 30}), "201 402 201 10/0"s);
     }
 
+    void aFullBatchPassesTheSameMoneyOn()
+    {
+        std::vector<std::int64_t> amounts;
+        std::string expected;
+        for (int link = 0; link < 256; ++link) {
+            amounts.push_back(link % 2 == 0 ? 100 : -100);
+            expected += "201 ";
+        }
+        QCOMPARE(transfer(amounts), expected + "100/0");
+    }
+
     void aCreditPaysADebtBeforeItsBatchCanSpendIt()
     {
         m_shop->books.sql("select tekil.post_or_owe(gen_random_uuid(), 'transfer', " + m_shop->books.wallet + ", "

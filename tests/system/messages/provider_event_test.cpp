@@ -94,6 +94,35 @@ private Q_SLOTS:
         QCOMPARE(lab.judge(), "");
     }
 
+    void aLaterEventDoesNotOvertakeOneThatWaitsForALock()
+    {
+        EventLab lab;
+        lab.admin({"provider", "set", "--name", "bank", "--features", "checkout"}, "providerId");
+        const auto open = [&lab] {
+            return lab
+                .post(
+                    R"({"amount":"10.00","currency":"TRY","checkout":{"returnUrl":"https://shop.example"},"invoiceId":")"
+                        + freshKey() + "\"}",
+                    freshKey())
+                .member("operationId");
+        };
+        const auto expired = [](const std::string& id) {
+            std::string body = captured(id, id);
+            return body.replace(body.find("captured"), 8, "expired");
+        };
+        const std::string paid = open(), other = open();
+        auto holder = db::Connection::open(lab.engine().dsn());
+        QVERIFY(holder && holder->exec("begin; select from tekil.account for no key update"));
+        QCOMPARE(lab.push(captured(paid, paid)), 200);
+        QVERIFY(lab.becomes("select count(*) from tekil.provider_event where tries > 0", "1"));
+        QCOMPARE(lab.push(expired(paid)), 200);
+        QCOMPARE(lab.push(expired(other)), 200);
+        QVERIFY(lab.becomes("select stage from tekil.payment where operation_id = '" + other + "'", "Failed"));
+        QVERIFY(holder->exec("commit"));
+        QVERIFY(lab.hasApplied(3));
+        QCOMPARE(lab.sql("select stage from tekil.payment where operation_id = '" + paid + "'"), "Completed");
+    }
+
     // B96. The provider posts its event at a random moment up to 6 ms before or after its response. The first two
     // payments force one order each.
     void anEventThatRacesTheResponseCompletesThePaymentOnce()
