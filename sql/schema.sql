@@ -2060,6 +2060,7 @@ CREATE TABLE provider_event (
     next_at timestamp with time zone NOT NULL,
     ended_at timestamp with time zone,
     payment_method text,
+    subject_id uuid,
     CONSTRAINT provider_event_pkey PRIMARY KEY (event_id),
     CONSTRAINT provider_event_provider_id_content_hash_key UNIQUE (provider_id, content_hash),
     CONSTRAINT provider_event_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
@@ -2070,6 +2071,7 @@ CREATE TABLE provider_event (
     CONSTRAINT provider_event_state_check CHECK (state = ANY (ARRAY['waiting'::text, 'applied'::text, 'ignored'::text]))
 ) WITH (fillfactor=70);
 CREATE INDEX provider_event_ended ON provider_event USING btree (ended_at) WHERE ended_at IS NOT NULL;
+CREATE INDEX provider_event_subject ON provider_event USING btree (subject_id) WHERE ended_at IS NULL;
 CREATE INDEX provider_event_waiting ON provider_event USING btree (next_at) WHERE state = 'waiting'::text;
 
 -- The adapters of core/providers, for setup and the console. An engine adds the kinds that are missing when it starts.

@@ -1,15 +1,12 @@
-// What providers tell by themselves (POST /providers/{name}/events): signed, stored before it is answered, and applied
-// as an inquiry's answer would be. Late truth is a case, never a revival.
+// Receives POST /providers/{name}/events: checks the signature, and stores the event before it is acknowledged.
 #pragma once
 
 #include "core/base/digest.h"
-#include "core/base/sealed_box.h"
 #include "core/http/server.h"
-#include "core/jobs/chore_task.h"
 #include "core/providers/provider_registry.h"
 #include "core/recovery/customer_return.h"
+#include "core/recovery/event_worker.h"
 
-#include <atomic>
 #include <string>
 #include <string_view>
 
@@ -29,9 +26,6 @@ public:
     void stop() { m_lane.stop(); } // the loop has ended before
 
 private:
-    struct Event; // a stored one, while it is applied
-    using EventPtr = std::shared_ptr<Event>;
-
     Result<void> store(const http::Request& request, const http::Responder& responder, db::Connection& connection,
                        const db::Rows& known, int row);
     // A signed event that is not answered yet.
@@ -43,17 +37,11 @@ private:
     Result<void> retrieve(db::Connection& connection, http::OutRequest request, const Delivery& delivery);
     Result<void> keep(const Result<std::string>& object, const Delivery& delivery);
     void push(jobs::Chore chore, const http::Responder& responder);
-    Result<jobs::NextRun> applyWaiting(db::Connection& connection);
-    void plan(Event& event, const db::Rows& subject, int row) const;
-    Result<void> applyUnmatched(db::Connection& connection, Event& event, bool mayWait) const;
-    void advance(const EventPtr& event);
 
-    std::unordered_map<Uuid, std::weak_ptr<Event>> m_latest; // by payment, while it is applied; of the lane's thread
-    const Uuid m_instance;
     const std::optional<SecretsKey> m_key;
     providers::ProviderRegistry& m_providers;
     jobs::ChoreLane m_lane;
-    jobs::ChoreTask m_task;
+    EventWorker m_task;
 };
 
 } // namespace tekil::recovery

@@ -1,3 +1,4 @@
--- Postpones an event whose operation is not visible, during the first two seconds after it arrived.
-update tekil.provider_event e set next_at = clock_timestamp() + interval '0.2 seconds', tries = e.tries - 1
- where e.event_id = $1 and e.received_at > clock_timestamp() - interval '2 seconds'
+-- Ends the leases of events without counting the try. With a maximum age, older events are left as they are.
+-- parameters: event[] pause max_age
+update tekil.provider_event e set next_at = clock_timestamp() + :pause::interval, tries = e.tries - 1
+ where e.event_id = any (:event::bigint[]) and (e.received_at > clock_timestamp() - :max_age::interval) is not false

@@ -198,7 +198,7 @@ private:
         const Sha256 hash = sha256(body);
         must(engine.run(
             sql::events::store,
-            db::Params().add(std::vector{provider}).add(std::vector{hash}).add(std::vector{body}).addNull()));
+            db::Params().add(std::vector{provider}).add(std::vector{hash}).add(std::vector{body}).addNull().addNull()));
         return sql("select max(event_id) from tekil.provider_event");
     }
 

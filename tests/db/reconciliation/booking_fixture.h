@@ -83,9 +83,12 @@ protected:
                                      .member("currency", "TRY")
                                      .take();
         const Sha256 hash = sha256(body);
-        must(m_desk->engine.run(
-            sql::events::store,
-            db::Params().add(std::vector{m_desk->provider}).add(std::vector{hash}).add(std::vector{body}).addNull()));
+        must(m_desk->engine.run(sql::events::store, db::Params()
+                                                        .add(std::vector{m_desk->provider})
+                                                        .add(std::vector{hash})
+                                                        .add(std::vector{body})
+                                                        .addNull()
+                                                        .addNull()));
         must(m_desk->engine.run(
             sql::events::unmatched,
             db::Params().add(m_desk->sql("select max(event_id) from tekil.provider_event")).add(m_desk->instance)));

@@ -29,6 +29,12 @@ std::string captured(const std::string& id, const std::string& reference)
         .take();
 }
 
+std::string expired(const std::string& id)
+{
+    std::string body = captured(id, id);
+    return body.replace(body.find("captured"), 8, "expired");
+}
+
 // Providers and merchants both send again after a 503, which a busy machine can cause.
 void untilServed(const std::function<int()>& send)
 {
@@ -42,6 +48,7 @@ struct EventLab : EngineLab {
         const std::string file = (directory() / "secret").string();
         std::ofstream(file) << kSecret << "\n";
         admin({"provider", "events", "--name", "bank", "--secret-file", file}, "providerId");
+        admin({"provider", "set", "--name", "bank", "--features", "checkout"}, "providerId");
     }
     int push(const std::string& body) const
     {
@@ -51,6 +58,16 @@ struct EventLab : EngineLab {
                      "Tekil-Signature: t=" + now + ",v1=" + hex(hmacSha256(kSecret, now + "." + body))},
                     body)
             .status;
+    }
+    std::string openCheckout()
+    {
+        const std::string terms
+            = R"({"amount":"10.00","currency":"TRY","checkout":{"returnUrl":"https://shop.example"})";
+        return post(terms + R"(,"invoiceId":")" + freshKey() + "\"}", freshKey()).member("operationId");
+    }
+    bool reaches(const std::string& id, const std::string& stage)
+    {
+        return becomes("select stage from tekil.payment where operation_id = '" + id + "'", stage);
     }
     bool hasApplied(int events)
     {
@@ -97,30 +114,64 @@ private Q_SLOTS:
     void aLaterEventDoesNotOvertakeOneThatWaitsForALock()
     {
         EventLab lab;
-        lab.admin({"provider", "set", "--name", "bank", "--features", "checkout"}, "providerId");
-        const auto open = [&lab] {
-            return lab
-                .post(
-                    R"({"amount":"10.00","currency":"TRY","checkout":{"returnUrl":"https://shop.example"},"invoiceId":")"
-                        + freshKey() + "\"}",
-                    freshKey())
-                .member("operationId");
-        };
-        const auto expired = [](const std::string& id) {
-            std::string body = captured(id, id);
-            return body.replace(body.find("captured"), 8, "expired");
-        };
-        const std::string paid = open(), other = open();
+        const std::string paid = lab.openCheckout(), other = lab.openCheckout();
         auto holder = db::Connection::open(lab.engine().dsn());
         QVERIFY(holder && holder->exec("begin; select from tekil.account for no key update"));
         QCOMPARE(lab.push(captured(paid, paid)), 200);
         QVERIFY(lab.becomes("select count(*) from tekil.provider_event where tries > 0", "1"));
         QCOMPARE(lab.push(expired(paid)), 200);
         QCOMPARE(lab.push(expired(other)), 200);
-        QVERIFY(lab.becomes("select stage from tekil.payment where operation_id = '" + other + "'", "Failed"));
+        QVERIFY(lab.reaches(other, "Failed"));
         QVERIFY(holder->exec("commit"));
         QVERIFY(lab.hasApplied(3));
         QCOMPARE(lab.sql("select stage from tekil.payment where operation_id = '" + paid + "'"), "Completed");
+    }
+
+    void aLaterEventWaitsForOneThatAnotherEngineHolds_data()
+    {
+        QTest::addColumn<QString>("then");
+        QTest::addColumn<QString>("stage");
+        QTest::newRow("its lease ends") << "next_at = now()" << "Completed";
+        QTest::newRow("it keeps failing") << "tries = 8" << "Failed";
+    }
+    void aLaterEventWaitsForOneThatAnotherEngineHolds()
+    {
+        QFETCH(const QString, then);
+        QFETCH(const QString, stage);
+        EventLab lab;
+        const std::string paid = lab.openCheckout(), other = lab.openCheckout();
+        lab.owner("insert into tekil.provider_event (provider_id, content_hash, body, received_at, next_at, tries, "
+                  "subject_id) "
+                  "select provider_id, sha256('held'), '"
+                  + captured(paid, paid)
+                  + "', now(), 'infinity', 1, operation_id "
+                    "from tekil.payment where operation_id = '"
+                  + paid + "'");
+        QCOMPARE(lab.push(expired(paid)), 200);
+        QCOMPARE(lab.push(expired(other)), 200);
+        QVERIFY(lab.reaches(other, "Failed"));
+        QCOMPARE(lab.sql("select count(*) from tekil.provider_event where tries = 0"), "1");
+        lab.owner("update tekil.provider_event set " + then.toStdString() + " where next_at = 'infinity'");
+        QVERIFY(lab.reaches(paid, stage.toStdString()));
+    }
+
+    void eventsBehindOneMerchantsLockLeaveRoomForOthers()
+    {
+        EventLab lab;
+        const std::string paid = lab.openCheckout();
+        auto holder = db::Connection::open(lab.engine().dsn());
+        QVERIFY(holder && holder->exec("begin; select from tekil.account for no key update"));
+        // Without a subject, all are due at once, as if they were of different payments.
+        lab.owner("insert into tekil.provider_event (provider_id, content_hash, body, received_at, next_at) "
+                  "select provider_id, sha256(n::text::bytea), '"
+                  + captured(paid, paid)
+                  + "', now(), now() "
+                    "from tekil.payment, generate_series(1, 2000) n");
+        QCOMPARE(lab.push(expired(Uuid::next().text())), 200);
+        QVERIFY(lab.hasApplied(1));
+        QCOMPARE(lab.sql("select stage from tekil.payment"), "AwaitingCustomer");
+        QVERIFY(holder->exec("commit"));
+        QVERIFY(lab.reaches(paid, "Completed"));
     }
 
     // B96. The provider posts its event at a random moment up to 6 ms before or after its response. The first two
