@@ -1,4 +1,5 @@
 // Operations that share a batch end as they would one after the other.
+#include "core/jobs/job_connection.h"
 #include "tests/db/outgoing/treasury.h"
 #include "tests/support/test_main.h"
 
@@ -123,6 +124,28 @@ private Q_SLOTS:
             m_shop->books.sql(
                 "select count(*) from tekil.ledger_transaction group by posted_at order by posted_at desc limit 1"),
             "4"s);
+    }
+
+    void aWithdrawalsTotalReadsOnlyItsOwnEntries()
+    {
+        const std::string id = m_shop->paid("W", "1")->id.text();
+        auto job = must(db::Connection::open(m_shop->books.database.dsn(), jobs::batchSettings("test")));
+        auto transaction = must(db::Transaction::begin(job));
+        must(transaction.exec(R"(
+            insert into tekil.ledger_transaction (transaction_id, kind, posted_by, posted_at)
+            select md5(n::text)::uuid, 'withdrawal', 'test', now() from generate_series(1, 20000) n;
+            insert into tekil.ledger_entry (transaction_id, line, account_id, amount_minor, currency, posted_at)
+            select md5(n::text)::uuid, e.line, e.account_id, e.amount_minor, e.currency, now()
+              from generate_series(1, 20000) n, tekil.ledger_entry e where e.transaction_id = ')"
+                              + id + "'"));
+        const auto entriesRead = [&transaction] {
+            return must(transaction.exec("select sum(pg_stat_get_xact_tuples_returned(indexrelid)) from pg_index "
+                                         "where indrelid = 'tekil.ledger_entry'::regclass"))
+                .int64(0, 0);
+        };
+        const std::int64_t before = entriesRead();
+        QCOMPARE(must(transaction.exec("select tekil.withdrawn_minor('" + id + "')")).int64(0, 0), 100);
+        QCOMPARE(entriesRead() - before, 2);
     }
 
     void twoRefundsOfOnePaymentAreRefusedTogether()
