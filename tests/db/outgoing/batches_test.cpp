@@ -126,6 +126,19 @@ private Q_SLOTS:
             "4"s);
     }
 
+    void claimsOfOneRouteMeetTheAmountLimitOneByOne()
+    {
+        m_shop->books.sql("update tekil.merchant set amount_limit = 7");
+        operations::Batch batch{withdrawal("limit-W", "9")};
+        for (const std::string amount : {"7.01", "7", "6"})
+            batch.push_back(m_shop->payment("limit-" + amount, R"("invoiceId":"L","amount":)" + amount));
+        must(operations::claimKeys(m_shop->books.engine, batch, m_shop->context.options, std::nullopt));
+        QCOMPARE(
+            m_shop->books.sql("select string_agg(idempotency_key || '=' || amount_minor, ' ' order by amount_minor) "
+                              "from tekil.idempotency_record where idempotency_key like 'limit-%'"),
+            "limit-6=600 limit-7=700 limit-W=900"s);
+    }
+
     void aWithdrawalsTotalReadsOnlyItsOwnEntries()
     {
         const std::string id = m_shop->paid("W", "1")->id.text();
