@@ -38,7 +38,7 @@ begin
                                                where a.operation_id = p.operation_id and a.attempt = 1))
         returning h.arrival, p.operation_id, p.merchant_id, p.idempotency_key, p.source, p.account_id, p.collection_account_id,
                   p.amount_minor, p.currency, p.provider_reference, p.end_event,
-                  tekil.payment_json(p.operation_id, p.status, p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency, c.exponent,
+                  tekil.payment_json(p.operation_id, 'Completed', p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency, c.exponent,
                       p.provider_reference, null, null, p.created_at, p.completed_at, p.metadata) as body),
     closed as (
         update tekil.idempotency_record r

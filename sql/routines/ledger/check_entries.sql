@@ -11,10 +11,12 @@ declare
 begin
     perform from fresh n group by n.transaction_id
      having sum(n.amount_minor) <> 0 or min(n.currency collate "C") <> max(n.currency collate "C")
-         or bool_or((select a.currency from tekil.account_row(n.account_id) a) is distinct from n.currency)
          or (select least(t.posted_at, min(n.posted_at)) >= (select c.locked_until from tekil.ledger_calendar c where c.only_row)
                from tekil.ledger_transaction t where t.transaction_id = n.transaction_id) is not true
-         or count(*) <> (select count(*) from tekil.ledger_entry e where e.transaction_id = n.transaction_id);
+         or count(*) <> (select count(*) from tekil.ledger_entry e where e.transaction_id = n.transaction_id)
+     union all
+    select from (select distinct account_id, currency from fresh offset 0) n
+     where (select a.currency from tekil.account_row(n.account_id) a) is distinct from n.currency;
     if not found then
         return null;
     end if;

@@ -39,13 +39,14 @@ begin
            reconcile_age_seconds = excluded.reconcile_age_seconds;
 
     with recent as materialized (
-        select p.account_id, p.collection_account_id from tekil.payment p
-         where p.created_at > moment - interval '60 seconds' order by p.created_at desc limit 5000)
+        select p.*, count(*) as payments
+          from (select x.account_id, x.collection_account_id from tekil.payment x
+                 where x.created_at > moment - interval '60 seconds' order by x.created_at desc limit 5000) p group by 1, 2)
     update tekil.metric_sample s
        set (hot_account_id, hot_percent) = (
-               select t.account_id, 100.0 * count(*) / (select count(*) from recent)
-                 from (select r.account_id from recent r union all select r.collection_account_id from recent r) t
-                group by t.account_id order by count(*) desc, t.account_id limit 1),
+               select t.account_id, 100.0 * sum(t.payments) / (select sum(r.payments) from recent r)
+                 from (select r.account_id, r.payments from recent r union all select r.collection_account_id, r.payments from recent r) t
+                group by t.account_id order by sum(t.payments) desc, t.account_id limit 1),
            outbox_backlog = (select coalesce(sum(c.messages), 0) from tekil.outbox_backlog_change c),
            index_bytes = (select sum(z.index_bytes) from tekil.table_size z)
      where s.step_seconds = 1 and s.scope = 'all' and s.at = any (sampled);

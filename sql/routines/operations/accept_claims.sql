@@ -17,8 +17,9 @@ as $$
 declare
     moment constant timestamptz := clock_timestamp();
     requests constant tekil.request_row[] := case when not only_payments then tekil.check_requests(operation_ids, lease_epochs) end;
-    batch record := tekil.write_payments(operation_ids, lease_epochs, instance, moment, request_bodies, provider_versions, lease, margin);
-    decided tekil.accept_row[] := batch.written;
+    batch record := tekil.write_payments(case when cardinality(requests) is distinct from cardinality(operation_ids) then operation_ids end,
+                                         lease_epochs, instance, moment, request_bodies, provider_versions, lease, margin);
+    decided tekil.accept_row[] := coalesce(batch.written, '{}');
     transactions tekil.transaction_row[] := batch.stages;
     verdicts jsonb;
     accepted int;

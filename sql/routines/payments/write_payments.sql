@@ -11,6 +11,9 @@ create or replace function tekil.write_payments(operation_ids uuid[], lease_epoc
     set search_path = pg_catalog
 as $$
 begin
+    if operation_ids is null then
+        return;
+    end if;
     with held as (
         select i.arrival, r.operation_id, r.merchant_id, r.idempotency_key, r.provider_id, r.account_id, r.credit_account_id, r.customer_id,
                r.payment_type, r.invoice_id, r.invoice_is_number, r.amount_minor, r.currency, r.description, r.created_at, r.locked_until,
@@ -57,8 +60,8 @@ begin
                case when d.derives_attempt then provider_versions[d.arrival] end,
                case when d.derives_attempt then d.send_before end, case when d.derives_attempt then nextval('tekil.key_event_event_id_seq') end
           from planned d where d.has_invoice)
-    select coalesce(array_agg(row (d.arrival, d.operation_id, d.source, d.account_id, d.amount_minor, d.currency, d.send_before,
-                                   not d.derives_attempt, null)::tekil.accept_row) filter (where d.has_invoice), '{}'),
+    select array_agg(row (d.arrival, d.operation_id, d.source, d.account_id, d.amount_minor, d.currency, d.send_before,
+                          not d.derives_attempt, null)::tekil.accept_row) filter (where d.has_invoice),
            array_agg(row (d.operation_id, 'reservation', null, d.account_id, -d.amount_minor, d.currency,
                           case when not d.is_compact then 'Active' end)::tekil.effect_row order by d.arrival)
                filter (where d.has_invoice and d.account_id is not null),

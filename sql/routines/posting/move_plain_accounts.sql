@@ -12,7 +12,6 @@ declare
     available bigint[];
     reserved bigint[];
     is_usual boolean;
-    has_debt boolean;
 begin
     -- The scan is that of tekil.account_row. It skips the accounts that tekil.lock_for_posting locks in another mode.
     select array_agg(l.row_id), array_agg(d.account_id), array_agg(l.available), array_agg(l.reserved),
@@ -34,12 +33,10 @@ begin
     if is_usual is not true then
         return row_ids is null;
     end if;
-    with moved as (
-        update tekil.account a set available_minor = m.available, reserved_minor = m.reserved
-          from unnest(row_ids, available, reserved) as m (row_id, available, reserved) where a.ctid = m.row_id)
-    select collects and exists (select from tekil.debt d where d.account_id = any (account_ids)) into has_debt;
-    if has_debt then
-        perform tekil.collect_debts(account_ids);
+    update tekil.account a set available_minor = m.available, reserved_minor = m.reserved
+      from unnest(row_ids, available, reserved) as m (row_id, available, reserved) where a.ctid = m.row_id;
+    if collects then
+        perform tekil.collect_debts(account_ids) where exists (select from tekil.debt d where d.account_id = any (account_ids));
     end if;
     return true;
 end

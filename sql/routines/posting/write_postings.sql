@@ -8,15 +8,19 @@ create or replace function tekil.write_postings(transactions tekil.transaction_r
 as $$
 declare
     posted constant timestamptz := tekil.posting_time(moment);
+    with_entries tekil.transaction_row[] := transactions;
     opening bigint;
     ending bigint;
     ended bigint;
 begin
+    if may_lack_entries then -- "is true" makes it a hashed subplan
+        with_entries := array(select t from unnest(transactions) t
+                               where (t.transaction_id in (select e.operation_id from unnest(effects) e where e.part = 'entry')) is true);
+    end if;
     with headers as (
         insert into tekil.ledger_transaction (transaction_id, kind, operation_id, reversal_of, description, posted_by, posted_at)
         select t.transaction_id, t.kind, t.payment_id, case t.kind when 'reversal' then t.payment_id end, t.description, t.posted_by, posted
-          from unnest(transactions) t
-         where not may_lack_entries or t.transaction_id in (select e.operation_id from unnest(effects) e where e.part = 'entry')),
+          from unnest(with_entries) t),
     entries as (
         insert into tekil.ledger_entry (transaction_id, line, account_id, amount_minor, currency, posted_at)
         select e.operation_id, e.line, e.account_id, e.amount_minor, e.currency, posted from unnest(effects) e where e.part = 'entry')
