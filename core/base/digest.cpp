@@ -6,7 +6,6 @@
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
 #include <openssl/rand.h>
-#include <openssl/sha.h>
 
 #include <vector>
 
@@ -15,7 +14,8 @@ namespace tekil {
 Sha256 sha256(std::string_view bytes)
 {
     Sha256 out{};
-    SHA256(reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(), out.data());
+    static const EVP_MD* const method = EVP_MD_fetch(nullptr, "SHA256", nullptr); // costs more than a short hash
+    TEKIL_CHECK(EVP_Digest(bytes.data(), bytes.size(), out.data(), nullptr, method, nullptr) == 1);
     return out;
 }
 

@@ -272,6 +272,7 @@ JsonWriter& JsonWriter::null(std::string_view name)
 
 JsonWriter& JsonWriter::raw(std::string_view name, std::string_view json)
 {
+    m_text.reserve(240);
     m_text += m_text.empty() ? '{' : ',';
     appendQuoted(m_text, name);
     m_text += ':';

@@ -29,17 +29,6 @@ std::uint64_t randomSeed()
     return value & (kCounterLimit / 2 - 1); // the top bit clear: room to count
 }
 
-int hexValue(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    if (c >= 'a' && c <= 'f')
-        return c - 'a' + 10;
-    if (c >= 'A' && c <= 'F')
-        return c - 'A' + 10;
-    return -1;
-}
-
 } // namespace
 
 Result<Uuid> Uuid::fromText(std::string_view text)
@@ -55,7 +44,7 @@ Result<Uuid> Uuid::fromText(std::string_view text)
             return invalid;
         if (dash)
             continue;
-        const int value = hexValue(text[i]);
+        const int value = OPENSSL_hexchar2int(text[i]);
         if (value < 0)
             return invalid;
         bytes[nibble / 2] = static_cast<std::uint8_t>(bytes[nibble / 2] << 4 | value);
@@ -81,13 +70,11 @@ Uuid Uuid::random()
 std::string Uuid::text() const
 {
     static constexpr char kHex[] = "0123456789abcdef";
-    std::string out;
-    out.reserve(36);
-    for (std::size_t i = 0; i < m_bytes.size(); ++i) {
-        if (i == 4 || i == 6 || i == 8 || i == 10)
-            out += '-';
-        out += kHex[m_bytes[i] >> 4];
-        out += kHex[m_bytes[i] & 0x0F];
+    std::string out(36, '-');
+    for (std::size_t i = 0, at = 0; i < m_bytes.size(); ++i) {
+        at += i == 4 || i == 6 || i == 8 || i == 10 ? 1 : 0;
+        out[at++] = kHex[m_bytes[i] >> 4];
+        out[at++] = kHex[m_bytes[i] & 0x0F];
     }
     return out;
 }

@@ -19,16 +19,6 @@ void appendUuid(std::string& out, const Uuid& id)
     out += id.text();
 }
 
-void appendHex(std::string& out, std::string_view bytes)
-{
-    static constexpr char kDigits[] = "0123456789abcdef";
-    for (const char c : bytes) {
-        const auto byte = static_cast<unsigned char>(c);
-        out += kDigits[byte >> 4];
-        out += kDigits[byte & 0x0F];
-    }
-}
-
 // An element between quotes, so that nothing in it is read as NULL, a separator or white space.
 void appendQuoted(std::string& out, std::string_view text)
 {
@@ -41,16 +31,12 @@ void appendQuoted(std::string& out, std::string_view text)
     out += '"';
 }
 
-std::string_view viewOf(const Sha256& digest)
-{
-    return {reinterpret_cast<const char*>(digest.data()), digest.size()};
-}
-
 // bytea within an array: its leading backslash is escaped once more.
-void appendByteaElement(std::string& out, std::string_view bytes)
+template <class Bytes>
+void appendByteaElement(std::string& out, const Bytes& bytes)
 {
     out += "\"\\\\x";
-    appendHex(out, bytes);
+    out += hex(bytes);
     out += '"';
 }
 
@@ -116,19 +102,12 @@ Params& Params::add(std::string_view text)
 
 Params& Params::add(Uuid id)
 {
-    begin();
-    appendUuid(m_buffer, id);
-    end();
-    return *this;
+    return add(id.text());
 }
 
 Params& Params::add(std::span<const std::uint8_t> bytes)
 {
-    begin();
-    m_buffer += "\\x";
-    appendHex(m_buffer, {reinterpret_cast<const char*>(bytes.data()), bytes.size()});
-    end();
-    return *this;
+    return add("\\x" + hex(std::string_view(reinterpret_cast<const char*>(bytes.data()), bytes.size())));
 }
 
 Params& Params::addNull()
@@ -154,7 +133,7 @@ Params& Params::add(std::span<const Uuid> values)
 
 Params& Params::add(std::span<const Sha256> values)
 {
-    return addArray(values, [](std::string& out, const Sha256& value) { appendByteaElement(out, viewOf(value)); });
+    return addArray(values, appendByteaElement<Sha256>);
 }
 
 Params& Params::add(std::span<const std::string> values)
@@ -194,7 +173,7 @@ Params& Params::add(std::span<const std::optional<Uuid>> values)
 
 Params& Params::addByteaArray(std::span<const std::string> values)
 {
-    return addArray(values, appendByteaElement);
+    return addArray(values, appendByteaElement<std::string>);
 }
 
 std::vector<const char*> Params::pointers() const

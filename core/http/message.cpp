@@ -1,5 +1,7 @@
 #include "core/http/message.h"
 
+#include <openssl/crypto.h>
+
 #include <algorithm>
 
 namespace tekil::http {
@@ -11,22 +13,14 @@ char lower(char c)
     return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
 }
 
-int hexDigit(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    const char l = lower(c);
-    return l >= 'a' && l <= 'f' ? l - 'a' + 10 : -1;
-}
-
 bool decode(std::string_view text, bool plusIsSpace, std::string& out)
 {
     out.clear();
     out.reserve(text.size());
     for (std::size_t i = 0; i < text.size(); ++i) {
         if (text[i] == '%') {
-            const int high = i + 2 < text.size() ? hexDigit(text[i + 1]) : -1;
-            const int low = i + 2 < text.size() ? hexDigit(text[i + 2]) : -1;
+            const int high = i + 2 < text.size() ? OPENSSL_hexchar2int(text[i + 1]) : -1;
+            const int low = i + 2 < text.size() ? OPENSSL_hexchar2int(text[i + 2]) : -1;
             if (high < 0 || low < 0 || (high == 0 && low == 0))
                 return false;
             out += static_cast<char>(high << 4 | low);

@@ -1,6 +1,8 @@
 // The head is parsed by Beast, once and whole; line ends before that and the body's framing after it are read here.
 #include "core/http/request_reader.h"
 
+#include <openssl/crypto.h>
+
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/http/basic_parser.hpp>
 #include <boost/beast/http/error.hpp>
@@ -80,17 +82,6 @@ bool isTokenCharacter(char c)
            || kMarks.find(c) != std::string_view::npos;
 }
 
-int hexDigit(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    if (c >= 'a' && c <= 'f')
-        return c - 'a' + 10;
-    if (c >= 'A' && c <= 'F')
-        return c - 'A' + 10;
-    return -1;
-}
-
 bool isText(std::string_view line)
 {
     return std::none_of(line.begin(), line.end(), [](char c) {
@@ -104,8 +95,8 @@ bool readSize(std::string_view line, std::size_t& size)
 {
     int digits = 0;
     size = 0;
-    while (!line.empty() && hexDigit(line.front()) >= 0) {
-        size = size * 16 + static_cast<std::size_t>(hexDigit(line.front()));
+    while (!line.empty() && OPENSSL_hexchar2int(line.front()) >= 0) {
+        size = size * 16 + static_cast<std::size_t>(OPENSSL_hexchar2int(line.front()));
         line.remove_prefix(1);
         if (++digits > kMaxSizeDigits)
             return false;
