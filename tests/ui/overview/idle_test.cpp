@@ -67,6 +67,10 @@ private Q_SLOTS:
         notifyPayments();
         QVERIFY(changed.wait(30'000));
         settle();
+        const auto* deferred = m_window->findChild<QTimer*>(u"deferredCaseCounts"_s); // from when the page was shown
+        QVERIFY(deferred);
+        QTRY_VERIFY_WITH_TIMEOUT(!deferred->isActive(), 120'000);
+        settle();
         const std::string lists = lastQuery("finance1", "lists");
         const std::int64_t cases = caseReads(session);
         QVERIFY(!lists.empty() && cases > 0);

@@ -41,6 +41,8 @@ CasesPanel::CasesPanel(Session* session)
 {
     connect(detail(), &CaseDetail::endWanted, this, &CasesPanel::askForEnd);
     m_countsLater.setSingleShot(true);
+    m_countsLater.setParent(this);
+    m_countsLater.setObjectName(u"deferredCaseCounts"_s);
     connect(&m_countsLater, &QTimer::timeout, this, &CasesPanel::readCounts);
     start();
 }
