@@ -85,7 +85,7 @@ void EventWorker::advance(const EventPtr& event)
     step.query.onRow = std::bind_front(thenAdvance, step.query.onRow);
     step.failed = [id = event->id](const Error& error) { spdlog::warn("event {} must wait: {}", id, error.detail); };
     step.placement = {.owner = event->merchantId,
-                      .subject = std::hash<Uuid>()(event->paymentId.value_or(Uuid::next()))};
+                      .subject = event->paymentId ? std::hash<Uuid>()(*event->paymentId) : 0};
     std::ignore = m_lane.push(std::move(step));
 }
 
