@@ -1274,7 +1274,7 @@ CREATE TABLE ledger_calendar (
     only_row boolean NOT NULL DEFAULT true,
     -- The time zone of the days that are still open.
     time_zone text NOT NULL DEFAULT 'Europe/Istanbul'::text,
-    -- A posting with an earlier time is dated at this instant. See tekil.posting_time.
+    -- A posting with an earlier time is dated at this instant. See tekil.write_postings.
     posts_from timestamp with time zone NOT NULL DEFAULT '-infinity'::timestamp with time zone,
     -- The ledger refuses rows that are dated earlier.
     locked_until timestamp with time zone NOT NULL DEFAULT '-infinity'::timestamp with time zone,

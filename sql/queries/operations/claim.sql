@@ -6,29 +6,31 @@
 -- An operation on an existing payment (:payment) has that payment's account and provider, which need no check.
 -- A withdrawal's account is checked by its accept.
 -- Requests with the same route share the merchant's and provider's checks.
+-- The arrays are unnested in the select list, because in FROM each would get a tuple store.
 -- offset 0: lookups go by key, however small the tables looked when this was planned.
 -- parameters: merchant[] key[] id[] hash[] account[] provider[] customer[] type[] invoice[] is_number[] amount[] currency[]
 -- parameters: description[] hash_version instance lease closed_providers method[] buyer[] credit_account[] refusing_kinds[] kind[]
 -- parameters: payment[] checkout[] features[] destination[] metadata[]
-with route as (
-    select i.merchant_id, i.provider_name, i.currency, i.kind, i.features, i.refusing_kinds, i.payment_id is not null as has_payment,
-           array_agg(row (i.merchant_id, i.idempotency_key, i.operation_id, null, i.payment_id, null, i.request_hash, i.account_id, null,
-                          i.customer_id, i.payment_type, i.invoice_id, i.invoice_is_number, i.amount_minor, null, i.description,
-                          i.payment_method, i.buyer, i.credit_account_id, i.checkout, i.destination, i.metadata)::tekil.claim_row) as claims
-      from unnest(:merchant::bigint[], :key::text[], :id::uuid[], :hash::bytea[], :account::bigint[], :provider::text[], :customer::text[],
-                  :type::text[], :invoice::text[], :is_number::boolean[], :amount::bigint[], :currency::text[], :description::text[],
-                  :method::text[], :buyer::text[], :credit_account::bigint[], :refusing_kinds::text[], :kind::text[], :payment::uuid[],
-                  :checkout::text[], :features::text[], :destination::text[], :metadata::text[])
-           as i (merchant_id, idempotency_key, operation_id, request_hash, account_id, provider_name, customer_id, payment_type, invoice_id,
-                 invoice_is_number, amount_minor, currency, description, payment_method, buyer, credit_account_id, refusing_kinds,
-                 kind, payment_id, checkout, features, destination, metadata)
-     group by 1, 2, 3, 4, 5, 6, 7),
+with request as (
+    select unnest(:merchant::bigint[]) as merchant_id, unnest(:provider::text[]) as provider_name, unnest(:currency::text[]) as currency,
+           unnest(:kind::text[]) as kind, unnest(:features::text[]) as features, unnest(:refusing_kinds::text[]) as refusing_kinds,
+           unnest(:payment::uuid[]) is not null as has_payment,
+           row (unnest(:merchant), unnest(:key::text[]), unnest(:id::uuid[]), null, unnest(:payment), null, unnest(:hash::bytea[]),
+                unnest(:account::bigint[]), null, unnest(:customer::text[]), unnest(:type::text[]), unnest(:invoice::text[]),
+                unnest(:is_number::boolean[]), unnest(:amount::bigint[]), null, unnest(:description::text[]), unnest(:method::text[]),
+                unnest(:buyer::text[]), unnest(:credit_account::bigint[]), unnest(:checkout::text[]), unnest(:destination::text[]),
+                unnest(:metadata::text[]))::tekil.claim_row as claim),
+route as (
+    select i.merchant_id, i.provider_name, i.currency, i.kind, i.features, i.refusing_kinds, i.has_payment, array_agg(i.claim) as claims
+      from request i group by 1, 2, 3, 4, 5, 6, 7),
 allowed as (
     select i.claims, i.kind, i.currency, m.default_account_id, v.provider_id, v.kind = 'internal' as takes_wallets,
            case when m.amount_limit is not null
                 then m.amount_limit * 10::numeric ^ (select x.exponent from tekil.currency x where x.code = i.currency) end as limit_minor
       from route i
-      cross join lateral (select * from tekil.merchant x where x.merchant_id = i.merchant_id and not x.disabled offset 0) m
+      cross join lateral (
+           select x.default_account_id, x.default_provider_id, x.amount_limit, x.withdrawals_allowed from tekil.merchant x
+            where x.merchant_id = i.merchant_id and not x.disabled offset 0) m
       cross join lateral (
            select x.provider_id, x.kind, x.disabled, x.features from tekil.provider x
             where x.provider_id = case when i.provider_name is null then m.default_provider_id

@@ -12,12 +12,14 @@ as $$
 #variable_conflict use_column
 declare
     moment constant timestamptz := clock_timestamp();
-    completed bigint[];
+    posted_by constant text := 'engine ' || instance;
+    completed uuid[];
     bodies text[];
     to_store bigint[];
     to_announce uuid[];
     transactions tekil.transaction_row[];
     effects tekil.effect_row[];
+    verdicts jsonb; -- always empty; unlike PERFORM, an assignment starts no executor
 begin
     with held as (
         select i.arrival, i.operation_id from unnest(operation_ids) with ordinality as i (operation_id, arrival)
@@ -47,9 +49,9 @@ begin
           from paid p where (r.operation_id, r.merchant_id, r.idempotency_key) = (p.operation_id, p.merchant_id, p.idempotency_key)),
     referenced as (
         insert into tekil.compact_reference (operation_id, provider_reference) select p.operation_id, p.provider_reference from paid p)
-    select array_agg(p.arrival), array_agg(p.body), array_agg(p.arrival) filter (where p.end_event is null),
+    select array_agg(p.operation_id), array_agg(p.body), array_agg(p.arrival) filter (where p.end_event is null),
            array_agg(p.operation_id) filter (where announce or (select true from tekil.webhook_endpoint w where w.merchant_id = p.merchant_id)),
-           array_agg(row (p.operation_id, 'charge', p.operation_id, null, (select 'engine ' || instance))::tekil.transaction_row),
+           array_agg(row (p.operation_id, 'charge', p.operation_id, null, posted_by)::tekil.transaction_row),
            array(select row (x.operation_id, e.part, e.line, e.account_id, e.amount_minor, x.currency, null)::tekil.effect_row
                    from paid x, tekil.charge_posting(x.source, x.account_id, x.collection_account_id, x.amount_minor, x.amount_minor, x.currency) e)
       into completed, bodies, to_store, to_announce, transactions, effects
@@ -64,7 +66,7 @@ begin
         insert into tekil.outbox_message (operation_id, sequence, kind, next_at, created_at)
         select a.operation_id, 2, 'PaymentCompleted', moment, moment from unnest(to_announce) as a (operation_id);
     end if;
-    perform tekil.post(transactions, effects, moment);
+    verdicts := tekil.post(transactions, effects, moment);
 
     return query
     with counted as (
@@ -73,7 +75,7 @@ begin
           from unnest(effects) e where e.line = 2 group by e.currency order by e.currency
         on conflict on constraint payment_flow_pkey
         do update set payments = f.payments + excluded.payments, amount_minor = f.amount_minor + excluded.amount_minor)
-    select operation_ids[c.arrival], c.body from unnest(completed, bodies) as c (arrival, body);
+    select unnest(completed), unnest(bodies);
 end
 $$;
 revoke all on function tekil.complete_charges from public;

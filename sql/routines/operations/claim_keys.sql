@@ -17,16 +17,16 @@ begin
     select c.*, 'Processing', instance, moment + lease, 1, moment,
            moment + (select m.key_retention from tekil.merchant m where m.merchant_id = c.merchant_id),
            nextval('tekil.key_event_event_id_seq'), instance
-      from unnest(claims) c, (select s.key_profile, s.keys_dropped_before from tekil.storage s limit 1) storage
-     where case when storage.key_profile = 'time' or isfinite(storage.keys_dropped_before)
+      from unnest(claims) c
+     where case when (select s.key_profile = 'time' or isfinite(s.keys_dropped_before) from tekil.storage s)
                 then c.idempotency_key = tekil.internal_key(c.operation_id) or tekil.key_refusal(c.idempotency_key) is null
                 else true end
        -- A payment needs a payer, and its merchant may have no default account.
        and (c.kind not in ('payment', 'authorization') or num_nonnulls(c.account_id, c.payment_method) > 0)
        and (c.kind not in ('refund', 'withdrawal') or not tekil.pauses_older_engine(c, instance))
        and (select true from tekil.idempotency_record t
-             where storage.key_profile = 'plain' and t.merchant_id = c.merchant_id and t.idempotency_key = c.idempotency_key
-               and t.shrunk_at is not null) is null
+             where (select s.key_profile = 'plain' from tekil.storage s) and t.merchant_id = c.merchant_id
+               and t.idempotency_key = c.idempotency_key and t.shrunk_at is not null) is null
      order by c.merchant_id, c.idempotency_key collate "C"
     on conflict do nothing
     returning r.operation_id, r.provider_id;

@@ -8,7 +8,6 @@ create or replace function tekil.write_payments(operation_ids uuid[], lease_epoc
     out written tekil.accept_row[], out reservations tekil.effect_row[], out stages tekil.transaction_row[], out losers uuid[],
     out stores_attempts boolean)
     language plpgsql
-    set search_path = pg_catalog
 as $$
 begin
     if operation_ids is null then

@@ -4,7 +4,6 @@
 -- A negative reservation reserves money. With `collects`, what becomes available pays the account's debt at once.
 create or replace function tekil.move_plain_accounts(effects tekil.effect_row[], collects boolean) returns boolean
     language plpgsql
-    set search_path = pg_catalog
 as $$
 declare
     row_ids tid[];
@@ -34,9 +33,12 @@ begin
         return row_ids is null;
     end if;
     update tekil.account a set available_minor = m.available, reserved_minor = m.reserved
-      from unnest(row_ids, available, reserved) as m (row_id, available, reserved) where a.ctid = m.row_id;
+      from (select unnest(row_ids), unnest(available), unnest(reserved)) m (row_id, available, reserved) where a.ctid = m.row_id;
     if collects then
-        perform tekil.collect_debts(account_ids) where exists (select from tekil.debt d where d.account_id = any (account_ids));
+        perform from tekil.debt d where d.account_id = any (account_ids);
+        if found then
+            perform tekil.collect_debts(account_ids);
+        end if;
     end if;
     return true;
 end

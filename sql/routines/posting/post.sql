@@ -7,7 +7,6 @@
 create or replace function tekil.post(transactions tekil.transaction_row[], effects tekil.effect_row[], moment timestamptz,
     may_decline boolean default false) returns jsonb
     language plpgsql
-    set search_path = pg_catalog
 as $$
 declare
     -- An advance is debited next, and a new reservation frees nothing.

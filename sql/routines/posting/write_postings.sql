@@ -1,18 +1,21 @@
--- needs: ledger/effect_row posting/transaction_row posting/posting_time
+-- needs: ledger/effect_row posting/transaction_row
 -- Writes the rows of tekil.post, and returns their time. A reservation without a status is a compact payment's, and has no row.
+-- If the day of `moment` is being closed, or the clock was set back, that time is the start of the open day, so a close fails no posting.
 -- No condition matches a partial index, which a cached plan would scan for every row.
 create or replace function tekil.write_postings(transactions tekil.transaction_row[], effects tekil.effect_row[], moment timestamptz,
     may_lack_entries boolean) returns timestamptz
     language plpgsql
-    set search_path = pg_catalog
 as $$
 declare
-    posted constant timestamptz := tekil.posting_time(moment);
+    posted timestamptz;
     with_entries tekil.transaction_row[] := transactions;
     opening bigint;
     ending bigint;
     ended bigint;
 begin
+    -- Taking this lock before reading the calendar lets tekil.lock_ledger_until find every transaction that has read an older one.
+    lock table tekil.ledger_transaction in row exclusive mode;
+    select greatest(moment, c.posts_from) into posted from tekil.ledger_calendar c where c.only_row;
     if may_lack_entries then -- "is true" makes it a hashed subplan
         with_entries := array(select t from unnest(transactions) t
                                where (t.transaction_id in (select e.operation_id from unnest(effects) e where e.part = 'entry')) is true);
