@@ -36,6 +36,9 @@ std::chrono::milliseconds jittered(std::chrono::milliseconds time)
 void LaneCore::enterThread() const
 {
     pthread_setname_np(pthread_self(), m_options.name.substr(0, 15).c_str());
+    // Waking up then does not preempt the thread that is still handing over the rest of a batch. A refusal is harmless.
+    const sched_param priority{};
+    pthread_setschedparam(pthread_self(), SCHED_BATCH, &priority);
     if (m_options.niceness != 0) // on Linux a thread's own
         setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), m_options.niceness);
 }
