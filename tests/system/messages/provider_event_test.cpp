@@ -65,6 +65,19 @@ struct EventLab : EngineLab {
             = R"({"amount":"10.00","currency":"TRY","checkout":{"returnUrl":"https://shop.example"})";
         return post(terms + R"(,"invoiceId":")" + freshKey() + "\"}", freshKey()).member("operationId");
     }
+    Reply refund(const std::string& id) const
+    {
+        return send("POST", "/payments/" + id + "/refunds",
+                    {"Authorization: Bearer " + apiKey(), "Content-Type: application/json", "Idempotency-Key: r"},
+                    R"({"amount":"10.00"})");
+    }
+    // Stores a payment's event as if another engine had leased it.
+    void holdEvent(const std::string& id, const std::string& body)
+    {
+        owner("insert into tekil.provider_event (provider_id, content_hash, body, received_at, next_at, tries, "
+              "subject_id) select provider_id, sha256('held'), '"
+              + body + "', now(), 'infinity', 1, operation_id from tekil.payment where operation_id = '" + id + "'");
+    }
     bool reaches(const std::string& id, const std::string& stage)
     {
         return becomes("select stage from tekil.payment where operation_id = '" + id + "'", stage);
@@ -95,12 +108,7 @@ private Q_SLOTS:
         lab.admin({"merchant", "refunds", "--name", "shop", "--on"}, "merchantId");
         const Reply paid = lab.post(payment("10.00"), freshKey());
         const std::string id = paid.member("operationId");
-        QCOMPARE(
-            lab.send("POST", "/payments/" + id + "/refunds",
-                     {"Authorization: Bearer " + lab.apiKey(), "Content-Type: application/json", "Idempotency-Key: r"},
-                     R"({"amount":"10.00"})")
-                .status,
-            201);
+        QCOMPARE(lab.refund(id).status, 201);
         const std::int64_t entries = lab.count("ledger_entry");
         QCOMPARE(lab.push(captured(id, paid.member("providerReference"))), 200);
         QVERIFY(lab.hasApplied(1));
@@ -140,19 +148,31 @@ private Q_SLOTS:
         QFETCH(const QString, stage);
         EventLab lab;
         const std::string paid = lab.openCheckout(), other = lab.openCheckout();
-        lab.owner("insert into tekil.provider_event (provider_id, content_hash, body, received_at, next_at, tries, "
-                  "subject_id) "
-                  "select provider_id, sha256('held'), '"
-                  + captured(paid, paid)
-                  + "', now(), 'infinity', 1, operation_id "
-                    "from tekil.payment where operation_id = '"
-                  + paid + "'");
+        lab.holdEvent(paid, captured(paid, paid));
         QCOMPARE(lab.push(expired(paid)), 200);
         QCOMPARE(lab.push(expired(other)), 200);
         QVERIFY(lab.reaches(other, "Failed"));
         QCOMPARE(lab.sql("select count(*) from tekil.provider_event where tries = 0"), "1");
         lab.owner("update tekil.provider_event set " + then.toStdString() + " where next_at = 'infinity'");
         QVERIFY(lab.reaches(paid, stage.toStdString()));
+    }
+
+    void aRefundsEventWaitsForAnEarlierEventOfItsPayment()
+    {
+        EventLab lab;
+        lab.admin({"merchant", "refunds", "--name", "shop", "--on"}, "merchantId");
+        const Reply paid = lab.post(payment("10.00"), freshKey());
+        const std::string id = paid.member("operationId");
+        const Reply refund = lab.refund(id);
+        QCOMPARE(refund.status, 201);
+        lab.holdEvent(id, captured(id, paid.member("providerReference")));
+        QCOMPARE(lab.push(captured(refund.member("refundId"), refund.member("providerReference"))), 200);
+        const std::string other = lab.openCheckout();
+        QCOMPARE(lab.push(expired(other)), 200);
+        QVERIFY(lab.reaches(other, "Failed"));
+        QCOMPARE(lab.sql("select count(*) from tekil.provider_event where tries = 0"), "1");
+        lab.owner("update tekil.provider_event set next_at = now() where next_at = 'infinity'");
+        QVERIFY(lab.hasApplied(3));
     }
 
     void eventsBehindOneMerchantsLockLeaveRoomForOthers()
