@@ -76,6 +76,12 @@ bool reached(Point point)
     return false;
 }
 
+void uncount(Point point)
+{
+    if (isArmed && point == order.point && visits < order.nth)
+        --visits;
+}
+
 Error away()
 {
     return Error{ErrorCode::DatabaseUnavailable, "injected fault: the database is unavailable"};

@@ -115,6 +115,7 @@ inline std::atomic<bool> isArmed = false;
 // Before any thread of the engine starts. InvalidArgument, naming what is wrong; an empty text arms nothing.
 Result<void> arm(std::string_view text);
 bool reached(Point point);
+void uncount(Point point); // the last visit's work was rolled back, so its retry is the same visit
 
 // Crashes or pauses here where that was asked for. True: this place is to fail.
 inline bool at(Point point)

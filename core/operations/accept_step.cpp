@@ -60,9 +60,11 @@ Result<void> AcceptStep::run(db::Connection& connection, Batch& batch)
     if (fault::at(fault::AcceptBefore) || (sends && fault::at(fault::AttemptBefore)))
         return fault::away();
     const auto rows = accept(connection, batch);
-    if (!rows && rows.error().code == ErrorCode::SerializationFailed)
+    if (!rows && rows.error().code == ErrorCode::SerializationFailed) {
+        fault::uncount(fault::AcceptBefore);
         for (const OperationPtr& operation : batch)
             operation->call.slot.reset(); // others need the provider's connections while these are set aside
+    }
     if (!rows)
         return rows.error();
     if (fault::at(fault::AcceptAfter) || (sends && fault::at(fault::AttemptAfter)))

@@ -1,11 +1,13 @@
 // The gatherer: batches follow the load, a bad or blocked row is alone with its trouble, locks never cross, and what
 // was committed without an answer is done and told once. The pipeline runs in this process against a real server and
 // bank.
+#include "core/base/fault.h"
 #include "tests/db/payments/answer_cutter.h"
 #include "tests/db/payments/pipeline_desk.h"
 #include "tests/support/database_reuse.h"
 #include "tests/support/test_main.h"
 
+#include <QScopeGuard>
 #include <QTest>
 
 #include <algorithm>
@@ -81,6 +83,8 @@ private Q_SLOTS:
     void aBadRowAloneIsUnknownAfterItsAnswer();
     void whatIsInTheWayIsTriedAgain_data();
     void whatIsInTheWayIsTriedAgain();
+    void aRetriedAcceptIsOneVisitToItsFaultPoint();
+    void aPaymentThatWaitsForALockFreesItsProviderConnection();
     void whatStaysInTheWayIsRefusedAndItsKeyRunsLater_data();
     void whatStaysInTheWayIsRefusedAndItsKeyRunsLater();
     void anAnswerIsKeptWhileItCannotBeBooked();
@@ -319,6 +323,33 @@ void GathererTest::whatIsInTheWayIsTriedAgain()
     QCOMPARE(desk.till->pay({.invoice = "1"}).status, 201);
     QCOMPARE(desk.till->pipeline().conflicts(), std::uint64_t(2));
     QCOMPARE(desk.bank->counts().booked, std::uint64_t(1));
+    QCOMPARE(desk.books.judge(), std::string());
+}
+
+// The crash matrix relies on this to stop an engine at its second payment.
+void GathererTest::aRetriedAcceptIsOneVisitToItsFaultPoint()
+{
+    QVERIFY(fault::arm("accept.before:fail:2").ok());
+    const auto disarm = qScopeGuard([] { std::ignore = fault::arm(""); });
+    Desk desk(100'000);
+    desk.breakTable("tekil.payment", "before insert",
+                    "if nextval('fault.hits') <= 2 then raise lock_not_available; end if");
+    QCOMPARE(desk.till->pay({.invoice = "1"}).status, 201);
+    QVERIFY(fault::at(fault::AcceptBefore));
+}
+
+void GathererTest::aPaymentThatWaitsForALockFreesItsProviderConnection()
+{
+    Desk desk(100'000);
+    desk.books.sql("update tekil.provider set max_concurrency = 1");
+    const std::int64_t other = desk.account(100'000);
+    QCOMPARE(desk.till->pay({.invoice = "opens the connection"}).status, 201);
+    HeldAccount held(desk);
+    auto blocked = desk.till->submit({.invoice = "blocked"});
+    QTRY_VERIFY_WITH_TIMEOUT(desk.till->pipeline().conflicts() > 0, 60'000);
+    QCOMPARE(desk.till->pay({.invoice = "free", .account = other}).status, 201);
+    held.letGo();
+    QCOMPARE(blocked.get().status, 201);
     QCOMPARE(desk.books.judge(), std::string());
 }
 

@@ -375,11 +375,11 @@ std::string Run::firstEngine()
     m_first = m_site.start("api", m_scenario.first + (m_scenario.isWarm ? ":2" : ""));
     if (!m_first)
         return "the engine does not start";
-    if (m_scenario.isWarm
-        && Site::post(m_first->port(), m_scenario.provider, paymentFor(m_provider, kBehaviours[0].amount), freshKey())
-                   .status
-               != 201)
-        return "the payment before it did not complete";
+    if (m_scenario.isWarm) {
+        const std::string body = paymentFor(m_provider, kBehaviours[0].amount);
+        if (const Reply paid = Site::post(m_first->port(), m_scenario.provider, body, freshKey()); paid.status != 201)
+            return "the payment before it got status " + std::to_string(paid.status) + " " + paid.body;
+    }
     m_asked = std::async(std::launch::async, [this] { return post(m_first->port()); });
     if (m_scenario.place() == "drain") {
         if (!waitFor("select exists (select from tekil.provider_attempt a join tekil.idempotency_record r using "
