@@ -7,7 +7,6 @@ create or replace function tekil.complete_charges(operation_ids uuid[], referenc
     announce boolean)
     returns table (operation_id uuid, response_body text)
     language plpgsql
-    set search_path = pg_catalog
 as $$
 #variable_conflict use_column
 declare

@@ -11,7 +11,6 @@ create or replace function tekil.accept_claims(only_payments boolean, operation_
     returns table (operation_id uuid, outcome text, first_operation_id uuid, response_status smallint, response_body text,
                    send_before text, remaining_us bigint, payment_reference text)
     language plpgsql
-    set search_path = pg_catalog
 as $$
 #variable_conflict use_column
 declare

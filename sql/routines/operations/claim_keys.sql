@@ -4,7 +4,6 @@
 create or replace function tekil.claim_keys(claims tekil.claim_row[], instance uuid, lease interval)
     returns table (operation_id uuid, provider_id bigint)
     language plpgsql
-    set search_path = pg_catalog
 as $$
 declare
     moment constant timestamptz := clock_timestamp();

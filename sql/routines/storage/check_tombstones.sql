@@ -5,10 +5,11 @@ create or replace function tekil.check_tombstones() returns trigger
     set search_path = pg_catalog
 as $$
 begin
-    if exists (select from fresh f
-                where f.shrunk_at is null
-                  and (select true from tekil.idempotency_record t
-                        where t.merchant_id = f.merchant_id and t.idempotency_key = f.idempotency_key and t.shrunk_at is not null)) then
+    perform from fresh f
+      where f.shrunk_at is null
+        and (select true from tekil.idempotency_record t
+              where t.merchant_id = f.merchant_id and t.idempotency_key = f.idempotency_key and t.shrunk_at is not null);
+    if found then
         raise serialization_failure using message = 'the idempotency key already has a tombstone';
     end if;
     return null;
