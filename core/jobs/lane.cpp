@@ -36,7 +36,7 @@ std::chrono::milliseconds jittered(std::chrono::milliseconds time)
 void LaneCore::enterThread() const
 {
     pthread_setname_np(pthread_self(), m_options.name.substr(0, 15).c_str());
-    // Waking up then does not preempt the thread that is still handing over the rest of a batch. A refusal is harmless.
+    // A SCHED_BATCH worker does not preempt the thread that is still filling its queue. A failure costs only speed.
     const sched_param priority{};
     pthread_setschedparam(pthread_self(), SCHED_BATCH, &priority);
     if (m_options.niceness != 0) // on Linux a thread's own
