@@ -717,6 +717,23 @@ CREATE TABLE compact_reference (
 CREATE INDEX compact_reference_bloom ON compact_reference USING brin (provider_reference text_bloom_ops (n_distinct_per_range='5000', false_positive_rate='0.005')) WITH (pages_per_range='40', autosummarize='on');
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON compact_reference FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 
+CREATE TABLE correction (
+    object_id uuid NOT NULL,
+    sequence integer NOT NULL,
+    outcome text NOT NULL,
+    amount_minor bigint NOT NULL,
+    currency text NOT NULL,
+    -- The refund that was recorded when a Failed one turned out to be paid.
+    booked_refund_id uuid,
+    corrected_by text NOT NULL,
+    at timestamp with time zone NOT NULL,
+    CONSTRAINT correction_pkey PRIMARY KEY (object_id, sequence),
+    CONSTRAINT correction_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
+    CONSTRAINT correction_amount_minor_check CHECK (amount_minor > 0),
+    CONSTRAINT correction_outcome_check CHECK (outcome = ANY (ARRAY['Completed'::text, 'Failed'::text, 'Returned'::text])),
+    CONSTRAINT correction_sequence_check CHECK (sequence > 0)
+);
+
 -- ISO 4217 list one; core/base/currency.cpp holds the same rows, and a test holds the two equal.
 CREATE TABLE currency (
     code text NOT NULL,
@@ -1617,7 +1634,7 @@ CREATE TABLE outbox_message (
     created_at timestamp with time zone NOT NULL,
     last_error text,
     CONSTRAINT outbox_message_pkey PRIMARY KEY (operation_id, sequence),
-    CONSTRAINT outbox_message_kind CHECK (kind = ANY ('{PaymentRequested,PaymentCompleted,PaymentFailed,PaymentUnknown,PaymentAuthorized,PaymentCanceled,RefundRequested,RefundCompleted,RefundFailed,RefundUnknown,DisputeOpened,DisputeWon,DisputeLost,DisputeVoided,WithdrawalCompleted,WithdrawalFailed,WithdrawalUnknown,WithdrawalReturned}'::text[])) NOT VALID,
+    CONSTRAINT outbox_message_kind CHECK (kind = ANY ('{PaymentRequested,PaymentCompleted,PaymentFailed,PaymentUnknown,PaymentAuthorized,PaymentCanceled,PaymentCorrected,PaymentUpdated,PaymentCaptureFailed,PaymentCancellationFailed,RefundRequested,RefundCompleted,RefundFailed,RefundUnknown,RefundCorrected,DisputeOpened,DisputeWon,DisputeLost,DisputeVoided,DisputeUpdated,WithdrawalCompleted,WithdrawalFailed,WithdrawalUnknown,WithdrawalReturned,WithdrawalCorrected}'::text[])) NOT VALID,
     CONSTRAINT outbox_message_sequence_check CHECK (sequence > 0),
     CONSTRAINT outbox_message_state_check CHECK (state = ANY (ARRAY['pending'::text, 'sent'::text, 'parked'::text]))
 ) WITH (fillfactor=100, autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=50000, vacuum_truncate=false);
