@@ -566,6 +566,18 @@ CREATE TRIGGER segment_changed AFTER INSERT ON case_booking FOR EACH ROW WHEN (n
 CREATE TRIGGER withdrawal_booking AFTER INSERT ON case_booking FOR EACH ROW WHEN (new.movement ~~ 'withdrawal %'::text) EXECUTE FUNCTION track_withdrawal_booking();
 CREATE UNIQUE INDEX case_booking_refund ON case_booking USING btree (refund_id, kind) WHERE kind = ANY (ARRAY['reversal'::text, 'refund_failure'::text]);
 
+CREATE TABLE case_hold (
+    case_id bigint NOT NULL,
+    account_id bigint NOT NULL,
+    wanted_minor bigint NOT NULL,
+    held_minor bigint NOT NULL DEFAULT 0,
+    CONSTRAINT case_hold_pkey PRIMARY KEY (case_id, account_id),
+    CONSTRAINT case_hold_case_id_fkey FOREIGN KEY (case_id) REFERENCES reconciliation_case(case_id),
+    CONSTRAINT case_hold_check CHECK (held_minor >= 0 AND held_minor <= wanted_minor),
+    CONSTRAINT case_hold_wanted_minor_check CHECK (wanted_minor > 0)
+);
+CREATE INDEX case_hold_short ON case_hold USING btree (account_id) WHERE held_minor < wanted_minor;
+
 CREATE TABLE case_kind (
     kind text NOT NULL,
     severity text NOT NULL,
@@ -578,6 +590,13 @@ CREATE TABLE case_kind (
     CONSTRAINT case_kind_due_days_check CHECK (due_days >= 1 AND due_days <= 100),
     CONSTRAINT case_kind_severity_check CHECK (severity = ANY (ARRAY['warning'::text, 'critical'::text]))
 );
+
+CREATE TABLE case_reservation (
+    reservation_id uuid NOT NULL,
+    case_id bigint NOT NULL,
+    CONSTRAINT case_reservation_pkey PRIMARY KEY (reservation_id)
+);
+CREATE INDEX case_reservation_case ON case_reservation USING btree (case_id);
 
 -- The name by which a load balancer routes to this database. No row if it has none.
 CREATE TABLE cell (
@@ -1243,6 +1262,21 @@ CREATE TABLE insight_rollup (
     refunded_minor numeric NOT NULL,
     CONSTRAINT insight_rollup_pkey PRIMARY KEY (width, bucket, merchant_id, provider_id, currency)
 ) WITH (fillfactor=90);
+
+CREATE TABLE judged_report (
+    -- The payment or withdrawal.
+    owner_id uuid NOT NULL,
+    object_id uuid NOT NULL,
+    kind text NOT NULL,
+    state text NOT NULL,
+    report text NOT NULL,
+    verdict text NOT NULL,
+    source text NOT NULL,
+    reference text,
+    amount_minor bigint,
+    at timestamp with time zone NOT NULL
+);
+CREATE INDEX judged_report_owner ON judged_report USING btree (owner_id, at);
 
 CREATE TABLE kept_body (
     operation_id uuid NOT NULL,
@@ -2217,6 +2251,7 @@ CREATE TABLE reconciliation_case (
     CONSTRAINT reconciliation_case_severity_check CHECK (severity = ANY (ARRAY['warning'::text, 'critical'::text])),
     CONSTRAINT reconciliation_case_state_check CHECK (state = ANY (ARRAY['open'::text, 'resolved'::text]))
 );
+CREATE CONSTRAINT TRIGGER follow_hold AFTER UPDATE OF state ON reconciliation_case DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (holds_money(new.kind)) EXECUTE FUNCTION follow_hold();
 CREATE INDEX reconciliation_case_operation ON reconciliation_case USING btree (operation_id);
 CREATE INDEX reconciliation_case_pending ON reconciliation_case USING btree (case_id) WHERE state = 'open'::text OR is_refund_due;
 CREATE INDEX reconciliation_case_subject ON reconciliation_case USING btree (subject) WHERE operation_id IS NULL;
@@ -2238,6 +2273,7 @@ CREATE TABLE reconciliation_case_fact (
     CONSTRAINT reconciliation_case_fact_pkey PRIMARY KEY (kind, subject, truth),
     CONSTRAINT reconciliation_case_fact_case_id_fkey FOREIGN KEY (case_id) REFERENCES reconciliation_case(case_id)
 );
+CREATE CONSTRAINT TRIGGER follow_hold AFTER INSERT ON reconciliation_case_fact DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (holds_money(new.kind)) EXECUTE FUNCTION follow_hold();
 CREATE INDEX reconciliation_case_fact_case ON reconciliation_case_fact USING btree (case_id);
 CREATE INDEX reconciliation_case_fact_charge ON reconciliation_case_fact USING btree (truth) WHERE kind = ANY (ARRAY['duplicate_charge'::text, 'late_capture'::text, 'unexpected_charge'::text]);
 CREATE INDEX reconciliation_case_fact_refund ON reconciliation_case_fact USING btree (truth) WHERE kind = 'unexpected_refund'::text;
@@ -2343,6 +2379,21 @@ CREATE TABLE refused_request (
 );
 CREATE INDEX refused_request_at ON refused_request USING btree (at);
 CREATE INDEX refused_request_key ON refused_request USING btree (idempotency_key);
+
+CREATE TABLE report_rule (
+    kind text NOT NULL,
+    state text NOT NULL,
+    report text NOT NULL,
+    verdict text NOT NULL,
+    case_kind text,
+    applies_to text,
+    place integer NOT NULL,
+    CONSTRAINT report_rule_pkey PRIMARY KEY (kind, state, report),
+    CONSTRAINT report_rule_case_kind_fkey FOREIGN KEY (case_kind) REFERENCES case_kind(kind),
+    CONSTRAINT report_rule_applies_to_check CHECK (applies_to = ANY (ARRAY['payment'::text, 'step'::text])),
+    CONSTRAINT report_rule_check CHECK ((verdict = 'contradiction'::text) = (case_kind IS NOT NULL)),
+    CONSTRAINT report_rule_verdict_check CHECK (verdict = ANY (ARRAY['apply'::text, 'repeat'::text, 'stale'::text, 'contradiction'::text]))
+);
 
 CREATE TABLE request_secret (
     request_id uuid NOT NULL,
@@ -2951,7 +3002,7 @@ CREATE TABLE stored_reservation (
     CONSTRAINT stored_reservation_pkey PRIMARY KEY (operation_id),
     CONSTRAINT balance_reservation_amount_minor_check CHECK (amount_minor > 0),
     CONSTRAINT balance_reservation_check CHECK ((status = 'Active'::text) = (ended_at IS NULL)),
-    CONSTRAINT balance_reservation_holder_check CHECK (holder = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text])) NOT VALID,
+    CONSTRAINT balance_reservation_holder_check CHECK (holder = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text, 'case'::text])) NOT VALID,
     CONSTRAINT balance_reservation_status_check CHECK (status = ANY (ARRAY['Active'::text, 'Finalized'::text, 'Released'::text]))
 ) WITH (fillfactor=48, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 CREATE INDEX balance_reservation_active ON stored_reservation USING btree (account_id) WHERE is_indexed;
@@ -3320,6 +3371,21 @@ CREATE TYPE payout_fit AS (
     deposits bigint[],
     rule text,
     is_sure boolean
+);
+
+CREATE TYPE report_row AS (
+    arrival bigint,
+    owner_id uuid,
+    object_id uuid,
+    step_id uuid,
+    kind text,
+    state text,
+    report text,
+    verdict text,
+    case_kind text,
+    applies_to text,
+    reference text,
+    amount_minor bigint
 );
 
 CREATE TYPE request_row AS (

@@ -254,6 +254,10 @@ void Bookkeeper::judgePayments()
     for (const Row& row :
          m_reader.read("select merchant_id, invoice_id, payment_type, operation_id from tekil.business_identity"))
         holders[{row[0], row[1], row[2]}] = row[3];
+    std::map<std::string, std::string> corrected;
+    if (!m_reader.read("select to_regclass('tekil.correction')")[0][0].empty())
+        for (const Row& row : m_reader.read("select object_id, outcome from tekil.correction order by sequence"))
+            corrected[row[0]] = row[1];
     std::map<std::string, std::string> suspenseOfClosed;
     for (const Row& row : m_reader.read("select a.account_id, s.account_id from tekil.account a join tekil.account s "
                                         "using (currency) where a.status = 'closed' and s.purpose = 'suspense'"))
@@ -287,7 +291,9 @@ void Bookkeeper::judgePayments()
             expect(held == "Active" || payment.isByToken, name + " has a reservation that is " + held);
         }
         expect(payment.status == "Completed" || m_entriesOf[id].empty(), name + " has entries");
-        expect(holds == (payment.status != "Failed"),
+        // Another payment may have taken the invoice before this one was corrected to Completed.
+        expect(corrected[id] == "Completed" ? holder != holders.end()
+                                            : holds == (payment.status != "Failed" && corrected[id] != "Failed"),
                name + (holds ? " still holds its invoice" : " does not hold its invoice"));
     }
 }
@@ -499,7 +505,9 @@ void Bookkeeper::judgeMessages()
                                && row[2].starts_with("Dispute"));
         expect(number(row[1]) == sequence + 1 || skips, "payment " + row[0] + " misses a message before " + row[1]);
         sequence = number(row[1]);
-        if (row[2].starts_with("Payment") || row[2].starts_with("Withdrawal"))
+        const bool keepsStatus = row[2].ends_with("Corrected") || row[2].ends_with("Updated")
+                                 || row[2] == "PaymentCaptureFailed" || row[2] == "PaymentCancellationFailed";
+        if (!keepsStatus && (row[2].starts_with("Payment") || row[2].starts_with("Withdrawal")))
             kind = row[2];
     }
     for (const auto& [id, payment] : m_payments) {

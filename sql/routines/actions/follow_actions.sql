@@ -1,4 +1,4 @@
--- needs: actions/follow_request actions/look_at_action evidence/provider_evidence evidence/contrary_keys
+-- needs: holds/send_obstacle actions/follow_request actions/look_at_action evidence/provider_evidence evidence/contrary_keys
 -- Brings requests to where they are: operations under way to their end, what nobody decided in time to expired. Returns how
 -- many still wait for an operation.
 create or replace function tekil.follow_actions(most int) returns int
@@ -37,12 +37,14 @@ begin
                                  or not coalesce(r.effect -> 'contraryEvidence', '[]') @> tekil.contrary_keys(s, r.kind)
                             from tekil.outcome_subject s where s.id = tekil.uuid_of(r.object_id))
                     when r.kind = 'send_withdrawal'
-                    then (select w.approval <> 'pending' from tekil.withdrawal w where w.withdrawal_id = r.request_id)
+                    then (select w.approval <> 'pending' or tekil.send_obstacle('withdrawal', w.withdrawal_id) <> 'switched_off'
+                      from tekil.withdrawal w where w.withdrawal_id = r.request_id)
                     when r.kind in ('capture_payment', 'cancel_payment')
                     then r.object_version <> (select p.version from tekil.payment p where p.operation_id = r.operation_id) end
          order by r.updated_at limit most for no key update skip locked
     loop
         look := tekil.look_at_action(held.kind, held.object_id, held.amount_minor, held.evidence);
+        continue when held.kind = 'send_withdrawal' and look.code is null; -- an earlier one's money has paid the debt
         perform tekil.move_request(held.request_id, 'stale', 'engine', coalesce(look.code, 'stale'), look.facts);
     end loop;
     select count(*) into waiting from tekil.action_request r where r.state = 'executing';

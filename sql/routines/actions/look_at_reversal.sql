@@ -1,4 +1,4 @@
--- needs: cost/payment_cost refunds/may_be_refunded actions/effect_json ledger/reversal_effect ledger/account_balance
+-- needs: holds/refund_room cost/payment_cost refunds/may_be_refunded actions/effect_json ledger/reversal_effect ledger/account_balance
 -- What giving back a part of a payment would do. A null amount means all that is left.
 create or replace function tekil.look_at_reversal(look tekil.action_look, paid tekil.payment, amount_minor bigint)
     returns tekil.action_look
@@ -6,7 +6,7 @@ create or replace function tekil.look_at_reversal(look tekil.action_look, paid t
     set search_path = pg_catalog
 as $$
 declare
-    remains bigint := (tekil.payment_cost(paid)).refundable_minor;
+    remains bigint := greatest(tekil.refund_room(paid), 0);
     free bigint;
 begin
     look.facts := jsonb_build_object('status', coalesce(paid.stage, paid.status), 'leftMinor', remains);

@@ -1,4 +1,4 @@
--- needs: accounts/account_problem setup/may_use_provider actions/effect_json actions/outcome_facts evidence/with_evidence ledger/account_balance operations/may_be_under_way people/uuid_of withdrawals/withdrawal_effect
+-- needs: holds/send_obstacle accounts/account_problem setup/may_use_provider actions/effect_json actions/outcome_facts evidence/with_evidence ledger/account_balance operations/may_be_under_way people/uuid_of withdrawals/withdrawal_effect
 -- The effect of sending a withdrawal that awaits approval, or of marking an Unknown one as paid or not paid.
 -- The facts of an approval, which change meanwhile and are not hashed, have the balance and the merchant's latest withdrawals.
 create or replace function tekil.preview_withdrawal(kind text, object_id text, amount_minor bigint) returns tekil.action_look
@@ -16,10 +16,8 @@ begin
     look.code := case when w.withdrawal_id is null then 'no_such_object'
                       when case kind when 'send_withdrawal' then w.approval is distinct from 'pending' else w.status <> 'Unknown' end then 'object_state'
                       -- Not before its request exists: its claim and accept have checked this.
-                      when kind = 'send_withdrawal' and (m.disabled or not m.withdrawals_allowed
-                               or tekil.account_problem(m.merchant_id, w.account_id, w.currency) is not null
-                               or not tekil.may_use_provider(m.merchant_id, w.provider_id)
-                               or (select v.disabled from tekil.provider v where v.provider_id = w.provider_id))
+                      when kind = 'send_withdrawal' and (tekil.send_obstacle('withdrawal', w.withdrawal_id) is not null
+                 or (select v.disabled from tekil.provider v where v.provider_id = w.provider_id))
                            and exists (select from tekil.action_request q where q.request_id = w.withdrawal_id) then 'object_state'
                       when amount_minor <> w.amount_minor then 'amount_invalid' end;
     look.facts := coalesce(tekil.outcome_facts(w.withdrawal_id), '{}');

@@ -5,6 +5,9 @@ create or replace function tekil.run_closing(held tekil.action_request) returns 
     set search_path = pg_catalog
 as $$
 begin
+    update tekil.reconciliation_case_fact f set is_voided = true
+     where f.case_id = held.object_id::bigint and held.reason_code = 'report_wrong' and f.facts ? 'answer'
+       and not exists (select from tekil.case_booking b where b.case_id = f.case_id);
     perform tekil.review_refunds_due(held.operation_id);
     update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp(), is_refund_due = false
      where c.case_id = held.object_id::bigint;

@@ -1,9 +1,9 @@
--- needs: cost/payment_cost bookings/case_movements
+-- needs: bookings/account_share cost/payment_cost bookings/case_movements
 -- What booking a case posts: one transaction of two entries per movement. An account is an id, or the purpose of a system
 -- account, which may not exist yet. Suspense stands in for a closed account; an open one owes what it lacks.
 --   adjustment      clearing against suspense          reversal        collection to payer, as any refund
 --   chargeback      collection to clearing             refund_failure  the refund's entries, reversed
--- A withdrawal's adjustment is between clearing and its own account.
+-- A withdrawal's adjustment is between clearing and its own account, and so is a payment's as far as tekil.account_share says.
 create or replace function tekil.booking_effect(c tekil.reconciliation_case)
     returns table (m tekil.movement, debit text, credit text)
     language plpgsql stable
@@ -13,19 +13,46 @@ declare
     paid tekil.payment;
     refundable bigint;
     in_suspense bigint;
+    owner constant tekil.payment := (select p from tekil.payment p where p.operation_id = c.operation_id);
+    movements constant tekil.movement[] := array(select x from tekil.case_movements(c) x where x.amount_minor <> 0 order by x.movement, x.currency);
+    whole bigint;
+    share bigint;
+    revised bigint := 0;
+    shared bigint := 0;
 begin
     select * into paid from tekil.payment p where p.operation_id = c.operation_id and p.status = 'Completed';
+    paid.charged_back_minor := 0; -- the provider has made this refund, whatever becomes of a dispute
     refundable := (tekil.payment_cost(paid)).refundable_minor;
     select coalesce(sum(b.amount_minor), 0) + tekil.resolved_excess(c.operation_id) into in_suspense
       from tekil.case_booking b where b.operation_id = c.operation_id and b.currency = paid.currency
        and (b.kind = 'adjustment' or exists (select from tekil.refund r where r.refund_id = b.refund_id and r.charge_reference is not null))
-       and not (b.movement like 'refund %' and b.amount_minor > 0);
-    for m in select * from tekil.case_movements(c) x where x.amount_minor <> 0 order by x.movement, x.currency loop
+       and not (b.movement like 'refund %' and b.amount_minor > 0)
+       and not exists (select from tekil.ledger_entry e where e.transaction_id = b.transaction_id and e.account_id = paid.collection_account_id);
+    foreach m in array movements loop
+        -- The return of an excess or of an extra charge, and a conversion, are not the account's.
+        share := case when c.kind = 'unexpected_refund' and m.amount_minor < 0 and (m.kind = 'adjustment' or -m.amount_minor <= in_suspense)
+                        or c.kind = 'unexpected_refund' and m.movement not like '% of %'
+                        or exists (select from unnest(movements) x where x.movement = m.movement and x.currency <> m.currency) then 0 end;
         -- A refund of exactly the excess in suspense returns that excess, and is no refund of the payment.
         if m.kind = 'reversal' and (m.currency = paid.currency and -m.amount_minor between 1 and refundable
-                                    and -m.amount_minor <> in_suspense) is not true then
+                                    and (-m.amount_minor <> in_suspense or m.movement like 'late refund %')) is not true then
             m.kind := 'adjustment';
             in_suspense := in_suspense + m.amount_minor;
+        end if;
+        whole := m.amount_minor;
+        share := coalesce(share, (select tekil.account_share(owner, m, revised, shared) from tekil.account a
+                                   where a.account_id = owner.collection_account_id and a.status = 'open'), 0);
+        revised := revised + whole;
+        shared := shared + share;
+        if share <> 0 then
+            m.amount_minor := share;
+            select case when owner.source <> 'account' then 'clearing' when a.status = 'open' then a.account_id::text else 'suspense' end
+              into credit from tekil.account a where a.account_id = owner.account_id;
+            debit := case when share < 0 then owner.collection_account_id::text else credit end;
+            credit := case when share < 0 then credit else owner.collection_account_id::text end;
+            return next;
+            m.amount_minor := whole - share;
+            continue when m.amount_minor = 0;
         end if;
         debit := case when m.amount_minor > 0 then 'clearing' end;
         credit := case when m.amount_minor < 0 then 'clearing' end;

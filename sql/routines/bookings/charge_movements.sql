@@ -1,9 +1,19 @@
--- needs: bookings/case_report bookings/resolved_excess settlement/files/told_elsewhere disputes/chargeback_movements
+-- needs: corrections/moved_minor bookings/is_denial bookings/case_report bookings/resolved_excess settlement/files/told_elsewhere disputes/chargeback_movements
 -- The provider's movements behind a case about a charge, a fee or a chargeback. See tekil.case_movements.
 create or replace function tekil.charge_movements(c tekil.reconciliation_case, paid tekil.payment) returns setof tekil.movement
     language plpgsql stable
     set search_path = pg_catalog
 as $$
+declare
+    latest constant tekil.case_report := (select r from tekil.case_report r where r.case_id = c.case_id order by r.at desc limit 1);
+    -- Earlier releases opened cases of the steps' own kinds.
+    is_declined constant boolean := tekil.is_denial(latest.facts) and case c.kind when 'late_decline' then true
+        when 'capture_contradicted' then paid.status = 'Completed' when 'cancellation_contradicted' then latest.facts ->> 'proof' = 'canceled' else false end;
+    -- What was posted as the charge before any revision; null if nothing was.
+    posted constant bigint := case paid.status when 'Completed' then coalesce(paid.captured_minor, paid.amount_minor) else (
+        select nullif(sum(b.amount_minor), 0) from tekil.case_booking b
+         where b.operation_id = paid.operation_id and b.movement = 'late_capture ' || c.subject and b.currency = paid.currency) end;
+    is_executed constant boolean := c.kind in ('amount_mismatch', 'capture_mismatch', 'late_decline') and not is_declined;
 begin
     return query
     with report as (select * from tekil.case_report r where r.case_id = c.case_id),
@@ -28,7 +38,7 @@ begin
         (select r.amount_minor, r.currency from report r where not exists (select from capture) order by r.at desc limit 1)
         union all
         -- Instalments that are not due yet are no difference.
-        select -coalesce(paid.captured_minor, paid.amount_minor) * coalesce(i.due, 1) / coalesce(i.total, 1)
+        select -posted * coalesce(i.due, 1) / coalesce(i.total, 1)
                    - tekil.resolved_excess(paid.operation_id), paid.currency
           from (select nullif(count(distinct l.instalment), 0) as due, max(l.instalments) as total
                   from capture l where l.instalments > 1 and l.instalment > 0) i),
@@ -42,17 +52,17 @@ begin
                                             and r.reference in (l.provider_ref, l.original_ref))))
     select 'amount ' || c.subject, 'adjustment', sum(m.amount_minor)::bigint, m.currency, null::uuid, null::text, null::bigint
       from mismatch m
-     where (c.kind = 'amount_mismatch' or c.kind = 'corrected_line' and exists (select from report r join capture l using (line_id)))
-       and paid.status = 'Completed' and not exists (select from mismatch x where x.amount_minor is null)
+     where (is_executed or c.kind = 'corrected_line' and exists (select from report r join capture l using (line_id)))
+       and not exists (select from mismatch x where x.amount_minor is null)
      group by m.currency
     union all
     select 'decline ' || c.subject, 'adjustment',
            -- A settlement after the decline shows that it was charged after all.
-           case when exists (select from tekil.settlement_match m join capture l using (line_id)
-                              where m.at > (select min(r.at) from tekil.case_report r where r.kind = c.kind and r.subject = c.subject))
-                then 0 else paid.refunded_minor - coalesce(paid.captured_minor, paid.amount_minor) end,
+           case when is_executed or exists (select from tekil.settlement_match m join capture l using (line_id) where m.at > latest.at) then 0
+                else (select coalesce(sum(b.amount_minor), 0) from tekil.case_booking b
+                       where b.operation_id = c.subject and b.movement = 'decline ' || c.subject) - tekil.moved_minor(c.subject) end::bigint,
            paid.currency, null, null, null
-     where c.kind = 'late_decline' and paid.refund_held_minor = 0
+     where (is_declined or is_executed) and posted is not null
     union all
     -- A response and a line are the same charge if either lacks a reference.
     select c.kind || ' ' || c.subject, 'adjustment', sum(coalesce(r.amount_minor, paid.amount_minor))::bigint, r.currency, null, null, null

@@ -53,7 +53,11 @@ begin
       from refund r
     union all
     -- It was booked to suspense before its payment was known.
-    select r.movement, 'adjustment', 0, r.currency, null, null, r.line_id from refund r where c.operation_id is not null;
+    select r.movement, 'adjustment', 0, r.currency, null, null, r.line_id from refund r where c.operation_id is not null
+    union all
+    -- It failed after it was booked as an adjustment.
+    select 'refund ' || (r.facts ->> 'cancels') || coalesce(' of ' || c.operation_id, ''), 'adjustment', 0, r.currency, null, null, null
+      from fact r where r.facts ? 'cancels';
 end
 $$;
 revoke all on function tekil.panel_refund_movements(tekil.reconciliation_case) from public;

@@ -1,4 +1,4 @@
--- needs: cost/owed_warning bookings/booking_effect actions/effect_json debts/debt_warning
+-- needs: holds/held_entries disputes/preview_dispute_entry disputes/contradicted_disputes bookings/booking_warnings cost/owed_warning bookings/booking_effect actions/effect_json debts/debt_warning
 -- The effect of book_difference. A case is booked whole. Approval limits apply to the largest total of one currency.
 create or replace function tekil.preview_booking(object_id text, amount_minor bigint) returns tekil.action_look
     language plpgsql stable
@@ -20,6 +20,15 @@ begin
     look.operation_id := (select p.operation_id from tekil.payment p where p.operation_id = c.operation_id);
     look.object_version := (select count(*) from tekil.reconciliation_case_fact f where f.case_id = c.case_id);
     look.facts := jsonb_build_object('kind', c.kind, 'state', c.state);
+    if c.kind = 'dispute_contradicted' then
+        select e.amount_minor, e.currency, e.warnings, e.code, e.effect || jsonb_build_object('caseKind', c.kind, 'bookings',
+                   jsonb_build_array(jsonb_build_object('kind', 'chargeback', 'amountMinor', -e.amount_minor, 'currency', e.currency)))
+          into look.amount_minor, look.currency, look.warnings, look.code, look.effect
+          from tekil.contradicted_disputes(c) d, tekil.preview_dispute_entry(c.operation_id::text, d.amount_minor, d.entry) e
+         where c.state = 'open' limit 1;
+        look.code := case when not found then 'object_state' when amount_minor <> look.amount_minor then 'amount_invalid' else look.code end;
+        return look;
+    end if;
     select array_agg(row (null, 'entry', b.ordinality * 2 + s.line, case when s.account ~ '^[0-9]' then s.account::bigint end,
                           s.sign * abs((b.m).amount_minor), (b.m).currency, null, jsonb_build_object('purpose', s.account))::tekil.effect_preview),
            jsonb_agg(jsonb_build_object('kind', (b.m).kind, 'amountMinor', (b.m).amount_minor, 'currency', (b.m).currency,
@@ -39,7 +48,8 @@ begin
                        where o.operation_id = c.operation_id and o.kind in ('duplicate_charge', 'amount_mismatch'))) then
         look.warnings := look.warnings || '["similar_movement"]';
     end if;
-    look.warnings := look.warnings || tekil.owed_warning(c, 'refund_stays_due') || tekil.debt_warning(entries);
+    look.warnings := look.warnings || tekil.owed_warning(c, 'refund_stays_due') || tekil.booking_warnings(c)
+        || tekil.debt_warning(entries || tekil.held_entries(c.case_id));
     look.code := case when entries is null then 'object_state' when preview_booking.amount_minor <> look.amount_minor then 'amount_invalid' end;
     look.effect := tekil.effect_json(entries) || jsonb_build_object('before', jsonb_build_object('case', 'open'),
         'after', jsonb_build_object('case', 'resolved'), 'caseKind', c.kind, 'bookings', bookings);

@@ -11,7 +11,10 @@ declare
     refund tekil.refund;
     lines bigint[];
 begin
-    update tekil.payment p set refunded_minor = p.refunded_minor - m.amount_minor, version = p.version + 1, updated_at = moment
+    update tekil.payment p set refunded_minor = p.refunded_minor - m.amount_minor,
+           charged_back_minor = least(p.charged_back_minor,
+                                      coalesce(p.captured_minor, p.amount_minor) - p.refund_held_minor - p.refunded_minor + m.amount_minor),
+           version = p.version + 1, updated_at = moment
      where p.operation_id = c.operation_id
        and not exists (select from tekil.refund r where r.refund_id = m.refund_id and r.charge_reference is not null);
     if m.kind = 'refund_failure' then

@@ -26,6 +26,11 @@ begin
       left join tekil.refund f on f.refund_id = r.about
      cross join lateral (select f.status = 'Completed' and (r.line_id is null or (r.amount_minor, r.currency) = (f.amount_minor, f.currency))
                                     as fails_whole) w
+     -- The refunds that were recorded because this one was paid after its failure.
+     cross join lateral (select coalesce(sum(x.amount_minor), 0)::bigint as booked_minor, bool_or(x.reversed_at is null) as is_live,
+                                coalesce(sum(x.amount_minor) filter (where x.reversed_at is not null), 0)::bigint as reversed_minor
+                           from tekil.case_booking b join tekil.refund x using (refund_id)
+                          where b.operation_id = c.operation_id and b.movement = 'late refund ' || f.refund_id) late
      cross join lateral (
            select 'failure of ' || f.refund_id, 'refund_failure', f.amount_minor, f.currency, f.refund_id
             where r.is_failure and w.fails_whole
@@ -36,8 +41,12 @@ begin
            select 'returned ' || r.truth, 'adjustment', r.amount_minor, r.currency, null
             where r.is_failure and w.fails_whole is not true and coalesce(f.status, 'Completed') = 'Completed'
            union all
-           select 'late refund ' || f.refund_id, 'reversal', -r.amount_minor, r.currency, null
-            where not r.is_failure and (f.status = 'Failed' or f.reversed_at is not null)
+           select 'late refund ' || f.refund_id, case when r.is_failure or late.is_live then 'adjustment' else 'reversal' end,
+                  case when r.is_failure then -late.booked_minor else -r.amount_minor - late.reversed_minor end, r.currency, null
+            where f.status = 'Failed' or f.reversed_at is not null
+           union all
+           select 'failure of ' || b.refund_id, 'refund_failure', -b.amount_minor, b.currency, b.refund_id from tekil.case_booking b
+            where r.is_failure and b.operation_id = c.operation_id and b.movement = 'late refund ' || f.refund_id and b.kind = 'reversal'
            union all
            select 'second ' || r.truth, 'reversal', -r.amount_minor, r.currency, null
             where not r.is_failure and c.kind = 'refund_contradicted' and f.status = 'Completed' and f.reversed_at is null

@@ -1,4 +1,4 @@
--- needs: cost/review_refunds_due bookings/case_movements
+-- needs: holds/review_holds cost/review_refunds_due bookings/case_movements
 -- Sets the money at risk of open cases to their unbooked difference, and closes those that only repeat what is booked.
 create or replace function tekil.review_cases(case_ids bigint[]) returns void
     language plpgsql security definer
@@ -30,6 +30,7 @@ begin
         end if;
         perform tekil.review_refunds_due(c.operation_id) where c.operation_id is not null;
     end loop;
+    perform tekil.review_holds(case_ids);
 exception when numeric_value_out_of_range then
     null; -- absurd amounts in a file must not keep its cases from opening
 end

@@ -1,4 +1,4 @@
--- needs: cost/review_refunds_due actions/action_run bookings/booking_effect bookings/record_booked_refund bookings/review_cases ledger/system_account bookings/preview_booking debts/post_or_owe debts/reinstate_debt
+-- needs: holds/release_hold disputes/run_dispute_entry disputes/contradicted_disputes corrections/correct_case cost/review_refunds_due actions/action_run bookings/booking_effect bookings/record_booked_refund bookings/review_cases ledger/system_account bookings/preview_booking debts/post_or_owe debts/reinstate_debt
 -- Posts an approved book_difference and closes its case, along with any case that reports the same movements.
 create or replace function tekil.run_booking(held tekil.action_request, posted_by text) returns tekil.action_run
     language plpgsql
@@ -12,12 +12,17 @@ declare
     id uuid;
 begin
     select * into c from tekil.reconciliation_case x where x.case_id = held.object_id::bigint;
+    if c.kind = 'dispute_contradicted' then
+        select d.amount_minor, d.entry into held.amount_minor, held.evidence from tekil.contradicted_disputes(c) d limit 1;
+        return tekil.run_dispute_entry(held, posted_by);
+    end if;
+    perform tekil.release_hold(c.case_id);
     -- One snapshot for the postings and the approved entries, because balances and other cases are not locked yet.
     for booking in
         select b.*, (select (tekil.preview_booking(held.object_id, null)).effect = held.effect - 'contraryEvidence') as is_approved,
                (select count(*) + 1 from tekil.case_booking x where x.provider_id = c.provider_id and x.movement = (b.m).movement)
                    + row_number() over (partition by (b.m).movement) - 1 as sequence
-          from tekil.booking_effect(c) b order by (b.m).line_id nulls last
+          from tekil.booking_effect(c) b order by (b.m).line_id nulls last, (b.m).amount_minor < 0
     loop
         m := booking.m;
         accounts := array(select case when s.account ~ '^[0-9]' then s.account::bigint
@@ -38,7 +43,7 @@ begin
             raise exception 'the case or an account changed while it was being booked' using errcode = 'P0001';
         end if;
         perform tekil.reinstate_debt(accounts[2], held.operation_id, m.amount_minor, posted_by)
-          where m.kind in ('chargeback', 'refund_failure') and m.amount_minor > 0;
+          where m.amount_minor > 0 and (m.kind in ('chargeback', 'refund_failure') or booking.credit <> 'suspense' and held.operation_id is not null);
         perform tekil.post_or_owe(id, m.kind, accounts[1], accounts[2], abs(m.amount_minor), posted_by, held.operation_id);
         if m.refund_id is not null then
             perform tekil.record_booked_refund(c, m, accounts[1], posted_by);
@@ -52,10 +57,11 @@ begin
         return row ('stale', 'object_state', '{}')::tekil.action_run;
     end if;
     update tekil.reconciliation_case x set state = 'resolved', resolved_at = clock_timestamp() where x.case_id = c.case_id;
+    perform tekil.correct_case(c.case_id, posted_by);
     perform tekil.review_cases(array(
         select x.case_id from tekil.reconciliation_case x
          where x.state = 'open' and x.provider_id = c.provider_id
-           and (x.operation_id = c.operation_id or x.facts -> 'operationReference' = c.facts -> 'operationReference'
+           and (x.operation_id = c.operation_id or x.subject = c.subject or x.facts -> 'operationReference' = c.facts -> 'operationReference'
                 or x.facts ->> 'providerReference' in (select b.reference from tekil.case_booking b where b.case_id = c.case_id))));
     perform tekil.review_refunds_due(held.operation_id);
     return row ('executed', null, '{}')::tekil.action_run;

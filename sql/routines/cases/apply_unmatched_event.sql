@@ -1,4 +1,4 @@
--- needs: cases/open_subject_cases bookings/reported_money people/uuid_of operations/open_outcome_cases
+-- needs: cases/open_subject_cases bookings/reported_money people/uuid_of operations/finish_operations
 -- Applies a signed event whose operation id is none of Tekil's: a capture, a refund or a paid withdrawal opens a case, unless its
 -- reference is known. Returns the case's kind, 'known', or null for an event that moves no money.
 create or replace function tekil.apply_unmatched_event(event_id bigint, instance uuid) returns text
@@ -17,8 +17,9 @@ declare
     money record;
     paid tekil.payment;
     refund tekil.refund;
-    reported tekil.finish_row;
+    is_other boolean;
     truth text;
+    judged tekil.report_row;
 begin
     select * into money from tekil.reported_money(event.body);
     select * into paid from tekil.payment p
@@ -30,21 +31,23 @@ begin
     select * into refund from tekil.refund r where r.provider_id = event.provider_id and r.provider_reference = reference
      order by r.created_at desc limit 1;
     if found and status in ('refunded', 'declined') then
-        reported.arrival := 1;
-        reported.operation_id := refund.refund_id;
-        reported.outcome := replace(status, 'refunded', 'captured');
-        reported.reference := reference;
-        reported.code := case when status = 'refunded' and money.amount_minor <> refund.amount_minor then 'amount_mismatch' end;
-        perform tekil.open_outcome_cases(array[reported], array[event.body], null, null, instance);
+        is_other := status = 'refunded' and money.amount_minor <> refund.amount_minor;
+        perform tekil.finish_operations(array[refund.refund_id], '{0}', '{null}',
+                    array[case when is_other then 'unknown' else replace(status, 'refunded', 'captured') end], array[reference],
+                    array[case when is_other then 'amount_mismatch' end], '{null}', array[event.body], instance, '{true}')
+          -- Some providers repeat the charge's reference, which proves nothing about an open refund.
+          where refund.completed_at is not null or is_other
+             or reference <> (select p.provider_reference from tekil.payment p where p.operation_id = refund.operation_id);
         return 'known';
     end if;
     if kind is null then
-        -- A panel refund that fails before it is booked.
+        -- A panel refund that fails before it is booked as a refund.
         perform tekil.open_subject_cases(array[c.kind], array[c.operation_id], array[c.subject], null, array[f.truth || ' declined'],
                     array[f.facts || jsonb_build_object('cancels', f.truth, 'proof', status, 'answer', left(event.body, 2000))], instance)
            from tekil.reconciliation_case_fact f join tekil.reconciliation_case c on c.case_id = f.case_id
           where status = 'declined' and f.kind = 'unexpected_refund' and f.truth = truth and f.facts ? 'eventId'
-            and c.provider_id = event.provider_id and c.state = 'open';
+            and c.provider_id = event.provider_id
+            and (c.state = 'open' or exists (select from tekil.case_booking b where b.case_id = c.case_id and b.reference = truth));
         return case when found then 'known' end;
     end if;
     -- It was booked from a line that had no reference of its own.
@@ -58,7 +61,10 @@ begin
               and p.amount_minor = money.amount_minor) then
         return 'known';
     end if;
-    perform tekil.open_subject_cases(array[kind], array[paid.operation_id],
+    judged := tekil.judge_report(paid.operation_id, 'refunded', null, reference);
+    judged.amount_minor := money.amount_minor;
+    perform tekil.keep_report(judged, 'update');
+    perform tekil.open_subject_cases(array[coalesce(judged.case_kind, kind)], array[paid.operation_id],
         array[coalesce(paid.operation_id, id, md5(event.provider_id || ' ' || truth)::uuid)], null, array[truth],
         array[jsonb_strip_nulls(jsonb_build_object('eventId', event.event_id, 'providerId', event.provider_id,
             'providerReference', reference, 'operationReference', id, 'merchantReference', left(body ->> 'merchantReference', 200),

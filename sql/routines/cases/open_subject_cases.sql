@@ -1,4 +1,4 @@
--- needs: payments/charge_reference settlement/payouts/payout_standing bookings/review_cases
+-- needs: cases/forget_dismissed payments/charge_reference settlement/payouts/payout_standing bookings/review_cases
 -- Opens cases, in the transaction of what they are about: of a payment, or of what has its own subject, such as a settlement
 -- line that names none, or a payout, of which what did not come is at risk. The same truth told again, even of a resolved case, changes nothing; another truth of an open case is
 -- added to it. Returns how many were opened.
@@ -13,6 +13,7 @@ declare
     opened int;
     moment timestamptz := clock_timestamp();
 begin
+    perform tekil.forget_dismissed(kinds, subjects, truths, told);
     -- A line is news beside a response or event with the same reference if its money differs. For a refund it always is,
     -- because the event alone may not have been enough to book it.
     if kinds && array['amount_mismatch', 'refund_mismatch', 'unexpected_refund'] then

@@ -16,7 +16,8 @@ as $$
        and (p.status = 'Failed' and k.facts ->> 'proof' = 'captured'
             or p.status = 'Completed' and k.facts ->> 'proof' in ('declined', 'refused'))
        and not exists (select from tekil.reconciliation_case c where c.operation_id = p.operation_id
-                          and c.kind = case p.status when 'Failed' then 'late_capture' else 'late_decline' end)
+                          and c.kind = any (case p.status when 'Failed' then '{late_capture}'
+                                              else '{late_decline,capture_contradicted,amount_mismatch}'::text[] end))
     union all
     select 'case ' || c.case_id, 'tells ' || c.at_risk_minor || ' ' || c.currency || ', its payment is of '
            || p.amount_minor || ' ' || p.currency

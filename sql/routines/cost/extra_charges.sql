@@ -63,7 +63,7 @@ begin
                 when j.refund_status = 'Completed' or j.is_returned or 'return_charge' = any (j.actions)
                      or j.has_refund_line and not j.is_posted then 'refunded'
                 when j.is_charged_back then 'charged_back'
-                when 'close_case' = any (j.actions) then 'closed'
+                when 'close_case' = any (j.actions) or paid.status = 'Failed' and j.state <> 'open' and tekil.moved_minor(paid.operation_id) = 0 then 'closed'
                 when j.state = 'open' or exists (select from tekil.case_booking b where b.operation_id = paid.operation_id
                                                     and b.movement like extra_kind || ' %') then 'due'
                 -- tekil.close_given_back resolved it by a refund line that names no payment.
@@ -74,10 +74,12 @@ begin
            j.is_returned,
            case when j.has_refund_line or exists (select from tekil.reconciliation_case c
                          where c.operation_id = paid.operation_id and c.state = 'open'
-                           and c.kind in ('unexpected_refund', 'refund_contradicted', 'chargeback'))
+                           and c.kind in ('unexpected_refund', 'refund_contradicted', 'chargeback', 'late_decline'))
                      then 'refund_reported'
                 -- Under the payment's own reference it may be one charge that a file lists twice.
-                when j.is_partly_returned or j.reference is null or j.currency <> paid.currency or extra_kind = 'duplicate_charge' and (
+                when paid.status = 'Failed' and exists (select from tekil.case_booking b
+                         where b.operation_id = paid.operation_id and b.movement = 'amount ' || paid.operation_id)
+                     or j.is_partly_returned or j.reference is null or j.currency <> paid.currency or extra_kind = 'duplicate_charge' and (
                          j.reference = paid.provider_reference
                          -- Until its alias is known, a Stripe charge id may be the payment's own.
                          or paid.provider_reference like 'pi\_%' and j.reference not like 'pi\_%'

@@ -1,4 +1,6 @@
--- Pays the debts of these accounts from what they have available. tekil.move_accounts calls it, so that a credit pays a
+-- needs: holds/fill_holds
+-- Pays the debts of these accounts from what they have available, and then fills their cases' holds.
+-- tekil.move_accounts calls it, so that a credit pays a
 -- debt before anything can spend it. It runs as the owner, because an engine cannot change a debt.
 create or replace function tekil.collect_debts(accounts bigint[]) returns void
     language plpgsql security definer
@@ -22,6 +24,7 @@ begin
         end if;
         perform tekil.change_debt(debt.account_id, 'repaid', -payable, id, null);
     end loop;
+    perform tekil.fill_holds(accounts);
 end
 $$;
 revoke all on function tekil.collect_debts(bigint[]) from public;

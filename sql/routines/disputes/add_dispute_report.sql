@@ -1,20 +1,20 @@
--- needs: disputes/follow_disputes disputes/name_dispute_lines cases/open_subject_cases
+-- needs: disputes/judge_dispute disputes/dispute_of disputes/with_rounds reports/keep_report disputes/follow_disputes disputes/name_dispute_lines cases/open_subject_cases
 -- Stores a report and applies it. The caller holds the payment.
 create or replace function tekil.add_dispute_report(report tekil.dispute_report, instance uuid) returns void
     language plpgsql
     set search_path = pg_catalog
     set jit = off
 as $$
+declare
+    paid constant tekil.payment := (select p from tekil.payment p where p.operation_id = report.operation_id);
+    known constant tekil.dispute := tekil.dispute_of(report.operation_id, report.reference);
+    judged tekil.report_row;
 begin
-    -- A win stands until a movement or a line takes the money again, so people must see the contradiction.
-    perform tekil.open_subject_cases('{dispute_contradicted}', array[report.operation_id], array[report.operation_id], null,
-                array[coalesce(report.reference, '')],
-                array[jsonb_strip_nulls(jsonb_build_object('providerReference', report.reference, 'amountMinor', report.amount_minor,
-                    'currency', report.currency))], instance)
-       from tekil.dispute_report r
-      where r.operation_id = report.operation_id and r.reference is not distinct from report.reference and report.status = 'lost'
-        and report.movements is null and r.source = 'event'
-     having bool_or(r.status = 'won') and not bool_or(r.status = 'lost');
+    if report.source = 'event' then
+        judged := tekil.judge_dispute(report, known);
+        perform tekil.keep_report(judged, 'update');
+        report := case judged.verdict when 'apply' then tekil.with_rounds(paid, report, known) else report end;
+    end if;
     report.report_id := nextval(pg_get_serial_sequence('tekil.dispute_report', 'report_id'));
     insert into tekil.dispute_report overriding system value select report.*;
     perform tekil.name_dispute_lines(report.provider_id, array(
@@ -23,6 +23,11 @@ begin
         select l.line_id from tekil.settlement_line l
          where l.provider_id = report.provider_id and l.kind = 'chargeback_reversal' and l.payment_id is null));
     perform tekil.follow_disputes(array[report.operation_id], instance, report.reported_by);
+    perform tekil.open_subject_cases(array[judged.case_kind], array[paid.operation_id], array[paid.operation_id], null,
+                array['report ' || report.report_id], array[jsonb_strip_nulls(jsonb_build_object('providerReference', report.reference,
+                    'proof', case report.status when 'open' then 'disputed' else 'dispute_lost' end, 'amountMinor', -known.amount_minor,
+                    'currency', known.currency, 'atRiskMinor', case known.currency when paid.currency then known.amount_minor end))], instance)
+      where judged.verdict = 'contradiction' and (tekil.dispute_of(paid.operation_id, report.reference)).status = 'won';
 end
 $$;
 revoke all on function tekil.add_dispute_report(tekil.dispute_report, uuid) from public;

@@ -20,7 +20,9 @@ begin
     end if;
     foreach kind in array array_remove(array[
         case when shown.status <> was and (was = 'voided' or shown.status = 'open') then 'DisputeOpened' end,
-        case when shown.status not in (was, 'open') then 'Dispute' || initcap(shown.status) end], null)
+        case when shown.status not in (was, 'open') then 'Dispute' || initcap(shown.status) end,
+        case when shown.status = was and was <> 'voided' and ((after.is_inquiry, after.taken_minor) <> (before.is_inquiry, before.taken_minor)
+                  or was = 'open' and after.evidence_due_at is distinct from before.evidence_due_at) then 'DisputeUpdated' end], null)
     loop
         with numbered as (update tekil.payment p
                              set message_sequence = greatest(p.message_sequence + 1, case when p.created_at < restored_at then lowest end)

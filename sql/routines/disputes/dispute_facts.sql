@@ -1,7 +1,7 @@
 -- needs: settlement/files/told_elsewhere payments/charge_reference
 -- The evidence about a payment's disputes: one row for the reports of each source and reference, and one for each chargeback or
 -- reversal line. `pending` is a report that a preview adds, and `without_lines` what it removes.
--- Nothing depends on the order or repetition of events.
+-- Nothing depends on the order or repetition of events, until tekil.with_rounds has overridden a win.
 create or replace function tekil.dispute_facts(paid tekil.payment, pending tekil.dispute_report, without_lines bigint[])
     returns setof tekil.dispute_fact
     language sql stable rows 3
@@ -20,7 +20,8 @@ as $$
                     where f.kind = 'duplicate_charge' and f.subject = (paid).operation_id
                       and f.truth = tekil.charge_reference((paid).operation_id, r.charge_reference)
                       and f.truth is distinct from (paid).provider_reference)) as is_extra,
-               (array_agg(r.status order by r.entered_at desc, array_position('{won,lost,open,inquiry_closed,inquiry}', r.status)))[1] as status,
+               (array_agg(r.status order by r.entered_at desc, r.round_at desc nulls last,
+                          array_position('{won,lost,open,inquiry_closed,inquiry}', r.status)))[1] as status,
                coalesce((array_agg(r.amount_minor order by r.amount_rank))[1], (paid).captured_minor, (paid).amount_minor) as amount_minor,
                (array_agg(r.currency order by r.amount_rank))[1] as currency,
                bool_or(r.movements is not null) as lists_movements,
@@ -35,7 +36,8 @@ as $$
           -- The opening report knows the disputed amount best. An operator's later entry corrects an earlier one.
           from (select x.*, row_number() over (order by x.amount_minor is null, x.entered_at desc,
                                 array_position('{open,lost,won,inquiry,inquiry_closed}', x.status), x.amount_minor desc, x.currency) as amount_rank
-                  from (select y.*, case y.source when 'operator' then y.reported_at end as entered_at from report y) x) r
+                  from (select y.*, case y.source when 'operator' then y.reported_at end as entered_at,
+                                case when y.movements #>> '{0,id}' like 'round %' then y.reported_at end as round_at from report y) x) r
          group by r.source, r.reference)
     select g.source, g.reference, array_remove(g.reference || m.ids || g.lines, null), null::bigint, false, g.is_extra, g.status,
            g.amount_minor, g.currency, m.withdrawals > 0, m.withdrawals::int,

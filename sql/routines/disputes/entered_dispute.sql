@@ -1,4 +1,4 @@
--- needs: disputes/read_dispute_report people/uuid_of people/text_problem
+-- needs: disputes/with_rounds disputes/read_dispute_report people/uuid_of people/text_problem
 -- An operator's entry as a report. The evidence's member `dispute` is a dispute object of the Tekil protocol without its amount;
 -- with `disputeId` it continues that record. The status is null if the entry is not valid.
 create or replace function tekil.entered_dispute(paid tekil.payment, amount_minor bigint, evidence jsonb) returns tekil.dispute_report
@@ -26,7 +26,8 @@ begin
        or coalesce(tekil.text_problem(entry ->> 'reason', 200, false), tekil.text_problem(entry ->> 'disputeReference', 200, false)) is not null then
         report.status := null;
     end if;
-    return report;
+    return tekil.with_rounds(paid, report, case when known.dispute_id is not null then known else (
+        select d from tekil.dispute d where d.operation_id = paid.operation_id and d.reference = report.reference and d.status <> 'voided' limit 1) end);
 end
 $$;
 revoke all on function tekil.entered_dispute(tekil.payment, bigint, jsonb) from public;

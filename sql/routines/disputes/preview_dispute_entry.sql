@@ -1,4 +1,4 @@
--- needs: disputes/entered_dispute disputes/reported_disputes disputes/posts_disputes actions/effect_json debts/debt_warning disputes/dispute_entries
+-- needs: holds/held_entries disputes/entered_dispute disputes/reported_disputes disputes/posts_disputes actions/effect_json debts/debt_warning disputes/dispute_entries
 -- The effect of record_dispute: the difference that the entry makes to the payment's disputes.
 create or replace function tekil.preview_dispute_entry(object_id text, amount_minor bigint, evidence jsonb) returns tekil.action_look
     language plpgsql stable
@@ -35,7 +35,9 @@ begin
         'status', report.status, 'reference', report.reference, 'reason', report.reason, 'isAnswered', report.is_answered,
         'evidenceDueAt', tekil.utc_text(report.evidence_due_at), 'feeMinor', report.fee_minor,
         'isNew', cardinality(disputes) > (select count(*) from tekil.reported_disputes(paid)))));
-    look.warnings := tekil.debt_warning(entries) || case when is_posted then '[]' else '["booked_separately"]' end::jsonb;
+    look.warnings := tekil.debt_warning(entries || tekil.held_entries((
+        select c.case_id from tekil.reconciliation_case c where c.kind = 'dispute_contradicted' and c.subject = paid.operation_id and c.state = 'open')))
+        || case when is_posted then '[]' else '["booked_separately"]' end::jsonb;
     return look;
 end
 $$;

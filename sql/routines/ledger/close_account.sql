@@ -1,4 +1,4 @@
--- needs: ledger/begin_command ledger/gather_account ledger/system_account audit/write_audit ledger/has_open_stages
+-- needs: holds/short_account ledger/begin_command ledger/gather_account ledger/system_account audit/write_audit ledger/has_open_stages
 -- Closes an account, once for each client id. It must be empty, with nothing reserved and no refund on its way; what is
 -- credited to it later goes to suspense, which exists from now on. A closed account pays nothing.
 -- Outcomes: done | repeated | other | no_account (unknown, or a system account) | closed (before) | not_empty | reserved |
@@ -27,7 +27,7 @@ begin
         problem := case when held.status = 'closed' then 'closed'
                         when held.reserved_minor <> 0 then 'reserved'
                         when held.available_minor <> 0 then 'not_empty'
-                        when exists (select from tekil.debt d where d.account_id = account) then 'owes'
+                        when exists (select from tekil.short_account d where d.account_id = account) then 'owes'
                         when exists (select from tekil.refund r join tekil.payment p on p.operation_id = r.operation_id
                                       where r.status in ('Processing', 'Unknown') and account in (p.account_id, r.account_id))
                         then 'open_refund'

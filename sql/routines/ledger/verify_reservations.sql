@@ -21,9 +21,18 @@ as $$
      where r.status = 'Active' and not r.is_indexed
        and not exists (select from tekil.idempotency_record k where k.operation_id = r.operation_id and k.status = 'Processing')
     union all
+    select 'case ' || case_id, 'should hold ' || coalesce(h.wanted_minor, 0) || ' of account ' || account_id || ', and holds ' || coalesce(r.minor, 0)
+      from tekil.case_hold h
+      full join (select k.case_id, x.account_id, sum(x.amount_minor) as minor from tekil.case_reservation k
+                   join tekil.stored_reservation x on x.operation_id = k.reservation_id where x.status = 'Active' group by 1, 2) r using (case_id, account_id)
+     where h.held_minor is distinct from coalesce(r.minor, 0)
+        or (select c.state from tekil.reconciliation_case c where c.case_id = h.case_id) <> 'open'
+        or h.held_minor < h.wanted_minor and (select b.available_minor from tekil.account_balance b where b.account_id = h.account_id) > 0
+    union all
     select 'reservation ' || r.operation_id, 'is held for no ' || r.holder
       from tekil.balance_reservation r
      where case r.holder when 'payment' then not exists (select from tekil.payment p where p.operation_id = r.operation_id)
+                         when 'case' then not exists (select from tekil.case_reservation k where k.reservation_id = r.operation_id)
                          when 'withdrawal' then not exists (select from tekil.withdrawal w where w.withdrawal_id = r.operation_id)
                          else not exists (select from tekil.refund f where f.refund_id = r.operation_id) end
 $$;

@@ -47,7 +47,7 @@ as $$
                                           when p.stage is not null then 'Processing' end
     union all
     select 'invoice ' || p.invoice_id, count(*) || ' payments that are not Failed'
-      from tekil.payment p where p.status <> 'Failed'
+      from tekil.payment p where p.status <> 'Failed' and not exists (select from tekil.correction c where c.object_id = p.operation_id and c.outcome = 'Failed')
      group by p.merchant_id, p.invoice_id, p.payment_type having count(*) > 1
 $$;
 revoke all on function tekil.verify_single_effect() from public;

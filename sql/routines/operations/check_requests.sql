@@ -1,4 +1,4 @@
--- needs: operations/request_row operations/operation operations/lock_payments accounts/account_problem payments/collection_account refunds/refund_refusal stages/step_refusal
+-- needs: withdrawals/uses_reference operations/request_row operations/operation operations/lock_payments accounts/account_problem payments/collection_account refunds/refund_refusal stages/step_refusal
 -- Locks a batch's records and payments, and checks its claims other than new payments, if they are the caller's and not yet accepted.
 -- An operator's refund or step comes here only when it is written again after lost commits.
 create or replace function tekil.check_requests(operation_ids uuid[], lease_epochs bigint[]) returns tekil.request_row[]
@@ -31,7 +31,7 @@ begin
                       coalesce(r.account_id, p.collection_account_id,
                                (select a.account_id from tekil.account a where a.collection_of = r.merchant_id and a.currency = r.currency)) as account_id,
                       (select w.withdrawal_id from (select * from tekil.withdrawal x where r.kind = 'withdrawal' and x.reference = r.invoice_id offset 0) w
-                        where w.merchant_id = r.merchant_id and w.status <> 'Failed') as first_id offset 0) k
+                        where w.merchant_id = r.merchant_id and tekil.uses_reference(w) order by w.created_at desc limit 1) as first_id offset 0) k
          where r.kind not in ('payment', 'authorization', 'checkout')
            and (select true from tekil.operation o where o.operation_id = i.id limit 1) is null
          order by i.arrival);

@@ -44,7 +44,7 @@ begin
         perform tekil.review_cases(array(select k.case_id from unnest(ended) c join tekil.reconciliation_case k on k.operation_id = c.owner_id
                                           where c.subject = 'Refund'));
     end if;
-    perform tekil.close_contradictions(array(select d.operation_id from unnest(decided) d));
+    perform tekil.close_contradictions(array(select c.owner_id from unnest(changes) c));
     perform tekil.count_transitions('finish', '{}', array(select c.id from unnest(changes) c where c.subject = 'Payment' and c.was is not null),
                                     coalesce(instance, '00000000-0000-0000-0000-000000000000'), moment);
 end

@@ -1,7 +1,8 @@
--- needs: payments/utc_text operations/attempt_row operations/of_earlier_account operations/keep_prepared payments/charge_json operations/operation
+-- needs: holds/send_obstacle payments/utc_text operations/attempt_row operations/of_earlier_account operations/keep_prepared payments/charge_json operations/operation
 -- Commits, before its first byte, each request to a provider that is about to be sent, under the lease.
 -- remaining_us counts from now to send_before: the lease's end, the key window's or the send deadline's, less a margin.
 -- A row that does not come back has lost its lease or has ended; refusal says why one may not be sent any more.
+-- Outgoing money that tekil.send_obstacle stops is refused as if its deadline had passed, and the engine then finishes it as expired.
 -- provider_versions are those of the settings that the engine would send with; an outdated one is refused as provider_changed.
 -- references_ are the provider's ids of prepared charges, which are committed here, before the charge is confirmed.
 -- Asked again after a lost answer, it tells the attempt that is already open under the same lease. That attempt may not be on
@@ -44,12 +45,13 @@ begin
                nullif(h.request_body, tekil.charge_json(h.operation_id, h.invoice_id, o.amount_minor, o.currency, u.exponent)) as request_body,
                least(case when h.locked_until < moment + lease * 0.5 then moment + lease else h.locked_until end,
                      case when v.can_idempotent and a.first_at is not null then a.first_at + v.key_window end,
-                     case when a.is_earlier or h.provider_version <> v.version then moment end,
+                     case when a.is_earlier or h.provider_version <> v.version or a.first_at is null and o.kind in ('refund', 'withdrawal')
+                               and tekil.send_obstacle(o.kind, h.operation_id) is not null then moment end,
                      o.created_at + v.send_deadline) - margin as send_before,
                coalesce(a.last, 0) + 1 as attempt, a.any_open is true as already, v.version,
                h.provider_version <> v.version as is_outdated
           from unnest(held) h
-          cross join lateral (select x.provider_id, x.amount_minor, x.currency, x.created_at from tekil.operation x
+          cross join lateral (select x.kind, x.provider_id, x.amount_minor, x.currency, x.created_at from tekil.operation x
                                where x.operation_id = h.operation_id limit 1) o
           join tekil.provider v on v.provider_id = o.provider_id
           join tekil.currency u on u.code = o.currency

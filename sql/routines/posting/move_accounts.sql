@@ -1,4 +1,4 @@
--- needs: ledger/effect_row posting/move_shards
+-- needs: holds/short_account ledger/effect_row posting/move_shards
 -- Moves accounts by the netted deltas of effects, each as its posting mode wants it; `apart` is what tekil.lock_for_posting
 -- told, and the caller holds its locks. What becomes available pays the account's debt at once, unless `collects` is false.
 create or replace function tekil.move_accounts(effects tekil.effect_row[], apart bigint[], moment timestamptz,
@@ -38,7 +38,7 @@ begin
             perform tekil.move_shards(effects, sharded);
         end if;
     end if;
-    if collects and exists (select from tekil.debt d where d.account_id = any (array(select e.account_id from unnest(effects) e))) then
+    if collects and exists (select from tekil.short_account d where d.account_id = any (array(select e.account_id from unnest(effects) e))) then
         perform tekil.collect_debts(array(select e.account_id from unnest(effects) e));
     end if;
 end

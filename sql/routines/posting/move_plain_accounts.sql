@@ -1,4 +1,4 @@
--- needs: ledger/effect_row
+-- needs: holds/short_account ledger/effect_row
 -- The usual case of reserving or posting. Locks the accounts in order and moves each by its netted deltas, provided that all are
 -- open and plain and cover their debits without these credits. Otherwise it moves none and returns false.
 -- A negative reservation reserves money. With `collects`, what becomes available pays the account's debt at once.
@@ -35,7 +35,7 @@ begin
     update tekil.account a set available_minor = m.available, reserved_minor = m.reserved
       from (select unnest(row_ids), unnest(available), unnest(reserved)) m (row_id, available, reserved) where a.ctid = m.row_id;
     if collects then
-        perform from tekil.debt d where d.account_id = any (account_ids);
+        perform from tekil.short_account d where d.account_id = any (account_ids);
         if found then
             perform tekil.collect_debts(account_ids);
         end if;

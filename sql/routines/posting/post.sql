@@ -9,7 +9,7 @@ create or replace function tekil.post(transactions tekil.transaction_row[], effe
     language plpgsql
 as $$
 declare
-    -- An advance is debited next, and a new reservation frees nothing.
+    -- An advance is debited next, a new reservation frees nothing, and a case's hold is released for its booking.
     collects constant boolean := (transactions[1]).kind is distinct from 'debt' and not (may_decline and (effects[1]).part = 'reservation');
     apart bigint[];
     verdicts jsonb;

@@ -32,7 +32,7 @@ begin
     if opening > 0 then
         insert into tekil.stored_reservation (operation_id, holder, account_id, amount_minor, currency, status, created_at, expires_at)
         select e.operation_id, case (select jsonb_object_agg(t.transaction_id, t.kind) from unnest(transactions) t) ->> e.operation_id::text
-                   when 'charge' then 'payment' when 'reversal' then 'refund' when 'withdrawal' then 'withdrawal' end,
+                   when 'charge' then 'payment' when 'reversal' then 'refund' when 'withdrawal' then 'withdrawal' when 'hold' then 'case' end,
                e.account_id, -e.amount_minor, e.currency, 'Active', moment, moment + interval '24 hours'
           from unnest(effects) e where e.reservation_status = 'Active';
     end if;

@@ -1,15 +1,14 @@
--- needs: cost/payment_cost
--- Why a locked payment cannot be refunded by this amount, or null: not_completed | exceeds.
+-- needs: cost/payment_cost holds/refund_room
+-- Why a locked payment cannot be refunded by this amount, or null: not_completed | exceeds. The same holds for operators.
 create or replace function tekil.refund_refusal(paid tekil.payment, amount_minor bigint, by_merchant boolean) returns text
     language plpgsql stable
     set search_path = pg_catalog
 as $$
-declare -- a merchant cannot see a panel refund that awaits booking; operators get a warning instead
-    unbooked constant bigint := (select c.at_risk_minor from tekil.reconciliation_case c
-                                  where by_merchant and c.kind = 'unexpected_refund' and c.state = 'open' and c.subject = paid.operation_id);
 begin
+    perform from tekil.reconciliation_case c where c.operation_id = paid.operation_id;
     return case when paid.status <> 'Completed' then 'not_completed'
-                when (amount_minor between 1 and (tekil.payment_cost(paid)).refundable_minor - coalesce(unbooked, 0)) is not true then 'exceeds' end;
+                when (amount_minor between 1 and case when found then tekil.refund_room(paid)
+                                                      else (tekil.payment_cost(paid)).refundable_minor end) is not true then 'exceeds' end;
 end
 $$;
 revoke all on function tekil.refund_refusal from public;

@@ -1,4 +1,4 @@
--- needs: operations/outcome_codes stages/step_change stages/follow_provider stages/move_stages stages/prompt_inquiry
+-- needs: stages/hold_has_ended payments/announce_payment operations/outcome_codes stages/step_change stages/follow_provider stages/move_stages stages/prompt_inquiry
 -- The row update of authorizations, checkouts, captures and cancellations in tekil.end_operations, and of their payments.
 -- A capture or cancellation that fails leaves the payment as it was. The provider may know why, so it is asked.
 create or replace function tekil.end_steps(decided tekil.finish_row[], details text[], moves tekil.stage_move[], instance uuid,
@@ -9,6 +9,7 @@ as $$
 declare
     step record;
     reports tekil.finish_row[];
+    refused uuid[];
 begin
     for step in
         update tekil.payment_step s
@@ -22,6 +23,9 @@ begin
         if step.status <> step.was then
             return next step.change;
         end if;
+        if step.status = 'Failed' and step.operation_id <> step.payment_id and step.requested_by <> 'expiry' then
+            refused := refused || step.operation_id;
+        end if;
         continue when instance is null; -- a resolution brings its own move
         if step.completed_at is null then
             moves := moves || tekil.move_of(step.payment_id, step.cause);
@@ -33,12 +37,16 @@ begin
             perform tekil.open_cases('{cancellation_contradicted}', array[step.payment_id], array['cancellation ' || step.operation_id],
                 array[jsonb_build_object('cancellationId', step.operation_id, 'proof', 'canceled', 'atRiskMinor', step.amount_minor)], instance)
               where step.status = 'Completed' and step.payment_status = 'Completed';
+        elsif step.status = 'Failed' and tekil.hold_has_ended(step.payment_id) then
+            moves := moves || tekil.move_of(step.payment_id, step.cause, 'Canceled', failure_code => 'released');
         elsif step.status = 'Failed' then
             perform tekil.prompt_inquiry(step.payment_id);
             update tekil.staged_payment s
                set overdue_at = greatest(s.authorized_until, moment + case step.requested_by when 'expiry' then interval '10 minutes' else '0' end)
              where s.payment_id = step.payment_id and s.reached = 'Authorized';
-            moves := moves || tekil.move_of(step.payment_id, step.cause);
+            -- Another amount was reported as captured meanwhile, so the hold is gone.
+            moves := moves || tekil.move_of(step.payment_id, step.cause, doubt => (
+                select c.kind from tekil.reconciliation_case c where c.kind = 'amount_mismatch' and c.subject = step.payment_id and c.state = 'open'));
         elsif step.kind = 'capture' then
             moves := moves || tekil.move_of(step.payment_id, step.cause, 'Completed', step.reference, step.amount_minor);
         else
@@ -48,6 +56,12 @@ begin
     end loop;
     moves := moves || array(select tekil.follow_provider(reports, details, instance, moment) where reports is not null);
     return query select * from tekil.move_stages(moves, moment);
+    if refused is not null then
+        perform tekil.announce_payment(s.payment_id, initcap(s.kind) || 'Failed', moment, coalesce(',"declineCode":' || to_json(s.decline_code),
+                    ',"failureCode":' || to_json(replace(s.failure_code, 'not_charged', 'not_executed'))))
+           from tekil.payment_step s join tekil.payment p on p.operation_id = s.payment_id
+          where s.operation_id = any (refused) and p.completed_at is null;
+    end if;
 end
 $$;
 revoke all on function tekil.end_steps from public;

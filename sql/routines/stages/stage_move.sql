@@ -1,5 +1,5 @@
 -- A change of a staged payment, for tekil.move_stages; a null member changes nothing. `reaches` is what the provider has confirmed, and
--- `until` the end of that page or hold. is_explained: no case may follow from the report behind it.
+-- `until` the end of that page or hold. is_explained is unused.
 do $$
 begin
     if to_regtype('tekil.stage_move') is null then

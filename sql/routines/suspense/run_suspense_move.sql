@@ -1,4 +1,4 @@
--- needs: actions/action_run debts/post_or_owe suspense/assign_suspense ledger/system_account
+-- needs: corrections/correct_case actions/action_run debts/post_or_owe suspense/assign_suspense ledger/system_account
 -- Posts an approved move_suspense under the request's id.
 create or replace function tekil.run_suspense_move(held tekil.action_request, posted_by text) returns tekil.action_run
     language plpgsql
@@ -13,6 +13,7 @@ begin
     perform tekil.assign_suspense(e, held.object_id::bigint, e.amount_minor, '{}')
        from tekil.ledger_entry e join tekil.account a using (account_id)
       where e.transaction_id = held.request_id and a.purpose = 'suspense';
+    perform tekil.correct_case(held.object_id::bigint, posted_by);
     return row ('executed', null, '{}')::tekil.action_run;
 end
 $$;

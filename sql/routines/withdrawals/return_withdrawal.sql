@@ -1,4 +1,4 @@
--- needs: bookings/review_cases withdrawals/note_withdrawal withdrawals/post_withdrawn withdrawals/withdrawn_minor
+-- needs: corrections/correct_withdrawal bookings/review_cases withdrawals/note_withdrawal withdrawals/post_withdrawn withdrawals/withdrawn_minor
 -- The bank has returned a withdrawal that had ended: reverses what is posted for it, once. A Failed one only keeps the date, which explains a late report that it was paid.
 create or replace function tekil.return_withdrawal(id uuid, code text, posted_by text, instance uuid, by_file boolean default false)
     returns void
@@ -21,6 +21,7 @@ begin
     perform tekil.post_withdrawn(made, gen_random_uuid(), 'withdrawal_return', -posted, posted_by) where posted > 0;
     perform tekil.note_withdrawal(made, case made.status when 'Completed' then 'Returned' end,
         jsonb_build_object('step', 'returned', 'code', made.return_code, 'by', posted_by), instance, moment);
+    perform tekil.correct_withdrawal(id, posted_by);
     perform tekil.review_cases(array(select c.case_id from tekil.reconciliation_case c
                                       where c.kind in ('withdrawal_mismatch', 'withdrawal_contradicted') and c.subject = id and c.state = 'open'));
 end

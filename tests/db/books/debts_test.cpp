@@ -58,9 +58,10 @@ private Q_SLOTS:
     {
         const Uuid refund = Uuid::next();
         QCOMPARE(ShopBooks::startWith(m_shop->engine, refund, m_paid.id, 2'000), "started"s);
+        const std::int64_t epoch = m_shop->send(refund);
         m_shop->event(m_paid, "disputed", "D-1", "50.00");
         QCOMPARE(m_shop->walletHas(), "0/5000"s);
-        QCOMPARE(m_shop->end(refund, m_shop->send(refund), {.proof = "declined"}), "done Failed"s);
+        QCOMPARE(m_shop->end(refund, epoch, {.proof = "declined"}), "done Failed"s);
         QCOMPARE(m_shop->walletHas(), "0/3000"s);
     }
 

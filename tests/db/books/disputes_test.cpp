@@ -100,7 +100,7 @@ private Q_SLOTS:
     {
         m_shop->event(m_paid, "dispute_won", "du_1", "100.00");
         m_shop->event(m_paid, "dispute_lost", "du_1", "100.00");
-        QCOMPARE(m_shop->walletHas() + " " + m_shop->openCases(), "10000/0 dispute_contradicted 10000"s);
+        QCOMPARE(m_shop->walletHas() + " " + m_shop->openCases(), "0/0 dispute_contradicted 10000"s);
         m_shop->report(ShopBooks::row(1, "dispute", m_paid, -10'000, 0, "du_1")
                        + ShopBooks::row(2, "dispute_reversal", m_paid, 10'000, 0, "du_1")
                        + ShopBooks::row(3, "dispute", m_paid, -10'000, 0, "du_1"));

@@ -129,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(
             m_shop->books.openCases(),
             "unexpected_withdrawal 700, withdrawal_contradicted 500, withdrawal_contradicted 2000, withdrawal_mismatch 100"s);
-        QCOMPARE(m_shop->funds(), "70/0"s);
+        QCOMPARE(m_shop->funds(), "44/26"s);
         for (const char* kind :
              {"unexpected_withdrawal", "withdrawal_contradicted", "withdrawal_contradicted", "withdrawal_mismatch"})
             QCOMPARE(m_shop->books.act("book_difference", m_shop->books.caseOf(kind)), "executed"s);
@@ -189,7 +189,7 @@ private Q_SLOTS:
         QCOMPARE(m_shop->books.act("void_settlement",
                                    load({line(confirmed, -1'000), line(unpaid, -2'000), line(unreturned, 500)})),
                  "executed"s);
-        QCOMPARE(m_shop->funds(), "70/0"s);
+        QCOMPARE(m_shop->funds(), "65/5"s);
         load({line(confirmed, -1'000)});
         QCOMPARE(m_shop->books.openCases(), "withdrawal_contradicted 500, withdrawal_contradicted 2000"s);
         for (int i = 0; i < 2; ++i)

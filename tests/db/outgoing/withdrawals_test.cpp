@@ -129,9 +129,9 @@ private Q_SLOTS:
         QFETCH(QString, funds);
         const auto operation = m_shop->start("W", "30");
         m_shop->finish(operation, Treasury::outcomeOf(*operation, reports[0].toStdString()));
-        const std::string before = m_shop->funds();
+        const int before = std::stoi(m_shop->funds()), held = std::max(before - std::stoi(funds.toStdString()), 0);
         m_shop->report(operation, reports[1].toStdString(), amount.toStdString(), reference.toStdString());
-        QCOMPARE(m_shop->funds(), before);
+        QCOMPARE(m_shop->funds(), std::to_string(before - held) + "/" + std::to_string(held));
         QCOMPARE(m_shop->books.act("book_difference", m_shop->books.caseOf(amount.isEmpty() ? "withdrawal_contradicted"
                                                                                             : "withdrawal_mismatch")),
                  "executed"s);

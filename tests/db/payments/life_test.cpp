@@ -226,14 +226,15 @@ void LifeTest::aSecondFinishChangesNothing()
             "';') "
             "from tekil.payment p) || (select count(*) from tekil.ledger_entry) || (select count(*) from "
             "tekil.outbox_message) "
-            "|| (select string_agg(a::text, ';') from tekil.account a)");
+            "|| (select array_agg(available_minor + reserved_minor order by account_id)::text from tekil.account)");
     };
     const std::string before = everything();
     for (const char* proof : {"captured", "declined", "unknown", "not_sent", "expired"})
         for (const std::int64_t epoch : {1, 2}) // the lease it had, and the one that its end raised
             QCOMPARE(books.finish({.id = paid.id, .epoch = epoch, .proof = proof}), std::string("lost"));
     QCOMPARE(everything(), before);
-    // The same end again is no news; one that contradicts it is kept for people to see.
+    QCOMPARE(books.sql("select held_minor from tekil.case_hold"), std::string("30000"));
+// The same end again is no news; one that contradicts it is kept for people to see.
     QCOMPARE(books.sql("select string_agg(distinct facts->>'proof', ',') || count(*) from tekil.key_event where kind = "
                        "'lease_lost'"),
              std::string("declined2"));

@@ -196,6 +196,7 @@ private Q_SLOTS:
 
     void aRefundThatFailsAfterSuccessIsReversedOnce()
     {
+        m_desk->sql("update tekil.merchant set refunds_allowed = true");
         const Uuid id = Uuid::next();
         m_desk->sql("select count(*) from tekil.payment p, tekil.claim_keys(array[row (p.merchant_id, 'K', '"
                     + id.text()
@@ -214,7 +215,10 @@ private Q_SLOTS:
         QCOMPARE(m_desk->sql(response), stored);
         QCOMPARE(m_desk->sql("select requested_by from console.ledger_correction where kind = 'reversal'"),
                  "shop (API)"s);
-        QCOMPARE(m_desk->sql("select kind from tekil.outbox_message where body ~ 'reversedAt'"), "RefundFailed"s);
+        QCOMPARE(
+            m_desk->sql(
+                "select string_agg(kind, ' ' order by sequence) from tekil.outbox_message where body ~ 'reversedAt'"),
+            "RefundFailed RefundCorrected"s);
 
         must(importInto(*m_desk, bankFile({line("CAP-1", 5'000)})));
         m_desk->sql("update tekil.settlement_line set kind = 'refund_reversal'"); // a kind that this format lacks
@@ -286,12 +290,12 @@ private Q_SLOTS:
         settle({SettlementBooks::lineOf(failed, "CAP-2")});
     }
 
-    void aLateDeclineIsAShortfall()
+    void aLateDeclineGoesBackToThePayer()
     {
         m_desk->finish({.id = m_desk->paid.id, .proof = "declined"});
-        QCOMPARE(book(), "suspense -35100, clearing 35100"s);
+        QCOMPARE(book(), "collection -35100, payer 35100"s);
         settle({line("CAP-1", 35'100)});
-        QCOMPARE(book(), "clearing -35100, suspense 35100"s);
+        QCOMPARE(book(), "payer -35100, collection 35100"s);
     }
 
     void anUnknownCaptureIsBookedOnce()

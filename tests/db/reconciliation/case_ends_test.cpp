@@ -130,7 +130,7 @@ void CaseEndsTest::whatWasChargedBackIsNotGivenBackAgain()
     QCOMPARE(desk.start(Uuid::next(), 6'001), std::string("exceeds"));
     QCOMPARE(desk.refundWhole(Uuid::next(), 6'000), std::string("done Completed"));
     QCOMPARE(desk.start(Uuid::next(), 1), std::string("exceeds"));
-    QCOMPARE(desk.collected(), std::string("4000/0"));
+    QCOMPARE(desk.collected(), std::string("0/4000"));
 
     import(desk, dispute(desk, "Chargeback Reversal", "act_2", "40.00"));
     QCOMPARE(chargedBack(desk), std::string("0"));
@@ -144,13 +144,14 @@ void CaseEndsTest::aChargebackCountsOnceARefundHasFailed()
     ActionDesk desk("end8");
     const Uuid refund = Uuid::next();
     QCOMPARE(desk.start(refund, 10'000), std::string("started"));
+    const std::int64_t epoch = desk.send(refund);
     import(desk, dispute(desk, "Chargeback", "act_1", "-100.00"));
     QCOMPARE(chargedBack(desk), std::string("0"));
-    QCOMPARE(desk.end(refund, desk.send(refund), {.proof = "declined"}), std::string("done Failed"));
+    QCOMPARE(desk.end(refund, epoch, {.proof = "declined"}), std::string("done Failed"));
     QCOMPARE(desk.givenBack(), std::string("0/0"));
     QCOMPARE(chargedBack(desk), std::string("10000"));
     QCOMPARE(desk.start(Uuid::next(), 10'000), std::string("exceeds"));
-    QCOMPARE(desk.collected(), std::string("10000/0"));
+    QCOMPARE(desk.collected(), std::string("0/10000"));
     QCOMPARE(desk.complaints(), std::string());
 }
 

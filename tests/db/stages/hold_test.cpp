@@ -95,7 +95,7 @@ private Q_SLOTS:
                        {"declined", "REF", {}, ",\"declineCode\":\"no\""});
         QCOMPARE(m_shop->told() + " " + m_shop->member("declineCode"), "402 Authorized no"s);
         QCOMPARE(m_shop->spent(), "0/100"s);
-        QCOMPARE(m_shop->messages(hold), "payment.authorized"s);
+        QCOMPARE(m_shop->messages(hold), "payment.authorized payment.capture_failed"s);
         m_shop->answer(m_shop->capture(hold), {"captured"});
         QCOMPARE(m_shop->spent(), "100/0"s);
     }
@@ -168,14 +168,14 @@ private Q_SLOTS:
                  "Canceled 0/0 late_capture"s);
     }
 
-    void aCaptureFoundAfterItFailedIsACase()
+    void aCaptureFoundAfterItFailedCompletesItsHold()
     {
         const auto hold = m_shop->hold();
         const auto capture = m_shop->lose(m_shop->capture(hold));
         m_shop->resolve(hold, "not_charged");
         m_shop->report(capture, {"captured"});
-        QCOMPARE(m_shop->status(hold) + " " + m_shop->books.cases(), "Authorized capture_contradicted"s);
-        QCOMPARE(m_shop->of(hold, "is_prompted"), "t"s);
+        QCOMPARE(m_shop->status(hold) + " " + m_shop->books.cases(), "Completed "s);
+        QCOMPARE(m_shop->spent(), "100/0"s);
     }
 
     void aHoldFollowsWhatHappenedAtTheProvider()

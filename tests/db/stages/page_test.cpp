@@ -186,7 +186,7 @@ private Q_SLOTS:
     {
         const auto page = m_shop->page(true), failed = m_shop->page(true);
         m_shop->report(page, {"authorized", "HOLD", {}, kCard});
-        m_shop->report(page, {"declined"});
+        m_shop->report(page, {"awaiting_customer", "PAGE", {}, kPage});
         QCOMPARE(m_shop->repeat(page), "201 Authorized"s);
         const auto capture = m_shop->capture(page, "{\"amount\":\"25.00\"}");
         QCOMPARE(capture->call.paymentReference, "HOLD"s);

@@ -1,4 +1,4 @@
--- needs: people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
+-- needs: reports/judge_line people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
 -- What follows from lines of settlement files, from rows alone: shown by a preview, and done by tekil.apply_consequences.
 -- A truth is what tells one fact of a case from another; the provider's reference, as where an engine finds the same.
 create or replace function tekil.judge_lines(consequence_ids bigint[]) returns setof tekil.settlement_verdict
@@ -91,7 +91,7 @@ as $$
                      and -o.amount_minor = l.amount_minor
                      and (select min(x.part) from tekil.settlement_match x where x.leg_id = o.refund_id) is null)
                   then 'wait' else 'unexpected_refund' end
-              when r.status = 'Failed' then 'refund_contradicted'
+              when r.status = 'Failed' then coalesce((tekil.judge_line(r.refund_id, l, null)).case_kind, 'settled')
               when m.line_id is null and s.is_taken then 'refund_contradicted'
               when (r.currency, -r.amount_minor) <> (l.currency, l.amount_minor) then 'refund_mismatch'
               when r.status = 'Completed' and m.line_id is not null then 'settled'
@@ -104,7 +104,8 @@ as $$
           when p.operation_id is null then 'unexpected_charge'
           -- The provider charged it and took it back by itself: that has a case, and people end the payment.
           when s.is_voided and p.status <> 'Completed' then case p.status when 'Failed' then 'settled' else 'wait' end
-          when p.status = 'Failed' then 'late_capture'
+          when p.status = 'Failed' then coalesce(replace(
+                   (tekil.judge_line(p.operation_id, l, coalesce(l.provider_ref, k.own_key::text))).case_kind, 'duplicate_charge', 'late_capture'), 'settled')
           -- A hold may have been captured at the provider, perhaps in part. An inquiry says so, if the provider has them.
           when p.stage in ('Authorized', 'AwaitingCustomer') and c.tries < 8 and l.currency = p.currency and l.amount_minor <= p.amount_minor
                and (select g.is_manual from tekil.staged_payment g where g.payment_id = p.operation_id) then 'ask'

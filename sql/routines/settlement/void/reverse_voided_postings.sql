@@ -1,4 +1,4 @@
--- needs: settlement/void/voided_bookings debts/post_or_owe posting/post
+-- needs: corrections/correct_case settlement/void/voided_bookings debts/post_or_owe posting/post
 -- Reverses the postings and bookings of a void's plan. The postings move only system accounts, so their sums are posted.
 create or replace function tekil.reverse_voided_postings(plan tekil.void_plan, request uuid, posted_by text) returns void
     language plpgsql
@@ -34,6 +34,7 @@ begin
         booking.amount_minor := -booking.amount_minor;
         insert into tekil.case_booking select booking.*;
     end loop;
+    perform tekil.correct_case(c.id, posted_by) from unnest(plan.cases) c (id) where exists (select from tekil.case_booking b where b.case_id = c.id);
 end
 $$;
 revoke all on function tekil.reverse_voided_postings(tekil.void_plan, uuid, text) from public;

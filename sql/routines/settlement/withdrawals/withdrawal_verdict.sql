@@ -1,4 +1,4 @@
--- needs: withdrawals/reported_movements
+-- needs: reports/judge_line withdrawals/reported_movements
 -- What follows from a withdrawal's line: withdrawn (it completes) | returned | settled | wait, or a kind of case.
 -- A row beside an unread column may be a failed attempt, so it moves no money. Neither does one whose sign contradicts its kind.
 create or replace function tekil.withdrawal_verdict(l tekil.settlement_line) returns text
@@ -15,8 +15,7 @@ as $$
              and exists (select from tekil.provider_report p where p.operation_id = w.withdrawal_id and p.code = 'pending') then 'wait'
         when w.completed_at is null then case when l.unread_column is not null then 'wait' when x.is_return then 'returned' else 'withdrawn' end
         when not x.is_return then case when r.payments > 1 then 'withdrawal_contradicted'
-                                       when w.status = 'Completed' or w.returned_at is not null then 'settled'
-                                       else 'withdrawal_contradicted' end
+                                       else coalesce((tekil.judge_report(w.withdrawal_id, 'captured')).case_kind, 'settled') end
         when w.returned_at is null and l.unread_column is null and r.payments <= 1 then 'returned'
         when w.returned_at is null or r.returns > 1 then 'withdrawal_contradicted'
         else 'settled' end

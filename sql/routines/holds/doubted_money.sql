@@ -1,0 +1,32 @@
+-- needs: bookings/booking_effect disputes/contradicted_disputes
+-- What an open case puts in doubt: the debits that booking it would post to customers' and merchants' accounts.
+-- A refund or a chargeback that cannot be booked yet counts with its reported amount.
+create or replace function tekil.doubted_money(c tekil.reconciliation_case) returns table (account_id bigint, amount_minor bigint)
+    language plpgsql stable
+    set jit = off
+    set search_path = pg_catalog
+as $$
+begin
+    return query
+    with effect as materialized (select * from tekil.booking_effect(c)),
+    debit (account, minor) as (
+        -- Each refund of a case may turn out differently, so a credit offsets only the debits of a charge.
+        select s.account::bigint, s.sign * abs((e.m).amount_minor) from effect e, lateral (values (e.debit, 1), (e.credit, -1)) s (account, sign)
+         where s.account ~ '^[0-9]' and (s.sign = 1 or c.kind not like '%refund%')
+        union all
+        select p.collection_account_id, least(p.amount_minor, case c.kind
+                   when 'dispute_contradicted' then (select coalesce(sum(d.doubted_minor), 0) from tekil.contradicted_disputes(c) d)
+                   when 'chargeback' then c.at_risk_minor
+                   else (select coalesce(sum(r.amount_minor), 0) from (
+                            select distinct x.reference, x.amount_minor from tekil.case_report x where x.case_id = c.case_id and not x.facts ? 'cancels'
+                               and not exists (select from tekil.case_report o where o.case_id = c.case_id and o.facts ->> 'cancels' = x.truth)) r) end)
+          from tekil.payment p
+         where p.operation_id = c.operation_id and p.status <> 'Failed' and c.kind in ('unexpected_refund', 'chargeback', 'dispute_contradicted')
+           and not exists (select from effect))
+    select a.account_id, sum(d.minor)::bigint from debit d join tekil.account a on a.account_id = d.account
+     where a.kind <> 'system' and a.status = 'open' group by a.account_id having sum(d.minor) > 0;
+exception when numeric_value_out_of_range then
+    return; -- absurd amounts in a file must not keep its cases from opening
+end
+$$;
+revoke all on function tekil.doubted_money from public;

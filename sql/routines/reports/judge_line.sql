@@ -1,0 +1,13 @@
+-- needs: reports/judge_report
+-- The rule for a settlement line that lists an operation as executed.
+create or replace function tekil.judge_line(id uuid, l tekil.settlement_line, reference text) returns tekil.report_row
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+begin
+    return tekil.judge_report(id, 'unknown', 'amount_mismatch', reference, null, (
+        select jsonb_build_object('chargedMinor', abs(l.amount_minor)) from tekil.operation o where o.operation_id = id and o.currency = l.currency limit 1));
+end
+$$;
+revoke all on function tekil.judge_line from public;
+grant execute on function tekil.judge_line to tekil_engine;

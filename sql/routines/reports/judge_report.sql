@@ -1,0 +1,51 @@
+-- needs: reports/is_further_execution reports/known_state reports/with_rule bookings/reported_money stages/provider_deadline
+-- Names the report in an outcome of tekil.finish_operations, and finds its rule. The verdict is null if the outcome says nothing about
+-- the operation, as after a timeout. `detail` is described in tekil.follow_provider.
+create or replace function tekil.judge_report(id uuid, outcome text, code text default null, reference text default null,
+    answer text default null, detail jsonb default null) returns tekil.report_row
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    known constant record := tekil.known_state(id);
+    staged constant tekil.staged_payment := known.staged;
+    judged tekil.report_row;
+    is_other boolean := reference <> known.reference;
+begin
+    if known.state in ('PaidLate', 'Reversed') and reference is not null and is_other is not false then
+        is_other := tekil.is_further_execution(known.owner_id, reference);
+    elsif is_other and known.kind = 'staged' then
+        is_other := (select true from tekil.charge_alias a where a.operation_id = id and a.alias = judge_report.reference limit 1) is null;
+    end if;
+    if outcome = 'captured' then
+        judged.amount_minor := known.requested_minor;
+    elsif code = 'amount_mismatch' then
+        judged.amount_minor := coalesce((detail ->> 'chargedMinor')::bigint, (
+            select m.amount_minor from tekil.reported_money(answer) m
+             where m.currency = known.currency and answer !~ '"status"\s*:\s*"(returned|authorized)"'));
+    end if;
+    judged.report := case
+        when outcome in ('declined', 'refused') then 'declined'
+        when outcome = 'lapsed' then case when answer ~ '"status"\s*:\s*"canceled"' then 'canceled' else 'expired' end
+        when outcome in ('not_found', 'awaiting', 'returned', 'refunded') then outcome
+        when outcome = 'authorized' then case when staged.authorized_until is null then outcome when is_other then 'other_hold'
+            when tekil.provider_deadline(detail ->> 'until', null) > staged.authorized_until + interval '1 minute' then 'extended' else outcome end
+        when code = 'pending' then code
+        when judged.amount_minor = known.expected_minor or outcome = 'captured' and is_other and known.state <> 'Capturing'
+             or known.state = 'PaidLate' and is_other and code = 'amount_mismatch'
+             -- A hold may be captured in part at the provider, or by a capture that a restore has lost.
+             or staged.is_manual and judged.amount_minor between 1 and known.requested_minor
+                and known.state in ('AwaitingCustomer', 'Authorized', 'Canceling', 'Mismatched')
+            then case when is_other then 'other_reference' else 'executed' end
+        when outcome = 'captured' or code = 'amount_mismatch' then 'other_amount' end;
+    judged.owner_id := known.owner_id;
+    judged.object_id := id;
+    judged.step_id := known.step_id;
+    judged.kind := known.kind;
+    judged.state := known.state;
+    judged.reference := reference;
+    return case when judged.report is null or judged.kind is null then judged else tekil.with_rule(judged) end;
+end
+$$;
+revoke all on function tekil.judge_report from public;
+grant execute on function tekil.judge_report to tekil_engine;
