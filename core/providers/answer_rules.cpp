@@ -246,6 +246,8 @@ const char* codeMemberOf(Status status)
 {
     if (status == Status::Returned)
         return "returnCode";
+    if (status == Status::Pending)
+        return "pendingReason";
     return status == Status::Declined ? "declineCode" : "errorCode";
 }
 

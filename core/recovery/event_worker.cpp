@@ -129,8 +129,11 @@ void EventWorker::plan(Event& event, const db::Rows& subject, int row) const
     if (id == event.paymentId && outcome.code == "unreadable_answer" && providers::reportsMovement(event.body))
         return unmatched(false); // a refund, reported under its payment's id
     if (outcome.code == "pending")
-        query(sql::events::keepPending,
-              db::Arguments().set("id", id).set("code", outcome.code).set("reference", outcome.reference));
+        query(sql::events::keepPending, db::Arguments()
+                                            .set("id", id)
+                                            .set("code", outcome.code)
+                                            .set("reference", outcome.reference)
+                                            .set("response", event.body));
     if (outcome.proof == providers::Proof::Unknown && outcome.code != "amount_mismatch") {
         event.state = "ignored"; // it proves nothing and contradicts nothing, so it moves no due time
         event.outcome = outcome.code.value_or("");

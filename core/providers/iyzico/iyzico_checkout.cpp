@@ -36,6 +36,7 @@ Report unpaid(const Subject& subject, std::string providerStatus)
             .kind = OperationKind::Checkout,
             .operationId = subject.operationId.text(),
             .reference = subject.reference,
+            .code = subject.isOverdue ? "" : "customer_action",
             .providerStatus = std::move(providerStatus)};
 }
 

@@ -157,7 +157,9 @@ Report readPayment(const JsonValue& body, const Subject& subject)
             .reference = std::string(body.textOf("paymentId")),
             .amount = std::string(body.textOf("paidPrice")),
             .currency = std::string(body.textOf("currency")),
-            .code = fraud == "-1" ? "fraud_rejected" : "",
+            .code = fraud == "-1"  ? "fraud_rejected"
+                    : fraud == "0" ? "review"
+                                   : "",
             .providerStatus = "fraudStatus " + std::string(fraud),
             .aliases = transactionIdsOf(body),
             .until = startsStages(subject.kind) ? endOfHold(subject.operationId) : ""};
@@ -172,7 +174,7 @@ Report readPaymentDetail(const JsonValue& body, const Subject& subject)
     report.status = state == "FAILURE"                                     ? Status::Declined
                     : isOneOf(state, {"INIT_THREEDS", "CALLBACK_THREEDS"}) ? Status::Pending
                                                                            : Status::Unrecognized;
-    report.code = body.textOf("errorCode");
+    report.code = report.status == Status::Pending ? "customer_action" : body.textOf("errorCode");
     report.providerStatus = state;
     return report;
 }

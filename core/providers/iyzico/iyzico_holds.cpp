@@ -55,6 +55,8 @@ private:
         Report report = reportOf(body, subject, "paidPrice", "currency");
         if (isItsPayment(body, subject) && (isCaptured(body) || body.textOf("phase").empty()))
             report.status = isOneOf(body.textOf("fraudStatus"), {"", "1"}) ? Status::Done : Status::Pending;
+        if (report.status == Status::Pending)
+            report.code = "review";
         return report;
     }
 

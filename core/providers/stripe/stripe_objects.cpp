@@ -45,7 +45,7 @@ Report readObject(const JsonValue& object)
         report.kind = OperationKind::Refund;
         report.paymentReference = stripeIdOf(
             object.at(object.at("payment_intent").isNull() ? "charge" : "payment_intent"));
-        report.code = object.textOf("failure_reason");
+        report.code = object.textOf(status == "pending" ? "pending_reason" : "failure_reason");
         report.status = status == "succeeded"                                ? Status::Done
                         : status == "failed" || status == "canceled"         ? Status::Declined
                         : status == "pending" || status == "requires_action" ? Status::Pending
@@ -63,6 +63,8 @@ Report readObject(const JsonValue& object)
     } else if (status == "processing" || status == "requires_action" || status == "requires_capture") {
         report.status = Status::Pending;
     }
+    if (status == "requires_action")
+        report.code = "customer_action";
     return report;
 }
 

@@ -1,3 +1,3 @@
 -- Records that the provider reported operations as pending. See tekil.keep_reports.
--- parameters: id[] code[] reference[]
-select tekil.keep_reports(:id, :code, :reference)
+-- parameters: id[] code[] reference[] response[]
+select tekil.keep_reports(:id, :code, :reference, :response)

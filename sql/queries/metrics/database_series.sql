@@ -4,7 +4,7 @@ select m.series, m.definition, null, null, (r.value * 1000)::bigint, case m.unit
   from reading r join tekil.metric m on m.metric = r.metric
  where m.metric in ('peak_tps', 'duplicate_ratio', 'hot_account_rate', 'unknown_count', 'reconcile_age', 'outbox_backlog')
 union all
-select 'tekil_unknown_refunds', 'Refunds in the Unknown state.', null, null, r.value::bigint, 1
+select 'tekil_unknown_refunds', 'Unknown refunds; pending ones count once they are overdue.', null, null, r.value::bigint, 1
   from reading r where r.metric = 'unknown_refunds'
 union all
 select m.series, m.definition, null, null, s.lock_wait_ms, 1000

@@ -1,4 +1,4 @@
--- needs: refusals/refusing_providers secrets/key_problems overview/oldest_unknown_payments overview/open_withdrawal inbox/waiting_item
+-- needs: refusals/refusing_providers secrets/key_problems overview/due_unknown_payments overview/open_withdrawal inbox/waiting_item
 -- The alarms that follow directly from stored state. Engines record their history; consoles also read them live, so they
 -- show while no engine runs. An acknowledgement holds until worsened_at passes it.
 -- PL/pgSQL keeps the plan, which takes longer to make than to run.
@@ -18,9 +18,11 @@ begin
     select 'books', 'books', 1, count(*), min(p.found_at), max(p.found_at), null::bigint
       from tekil.books_problem p having count(*) > 0
     union all
-    select 'unknown', 'oldest', 1, count(*), min(u.since), max(u.since) + make_interval(hours => l.value::int), l.value
+    select 'unknown', 'oldest', 1, count(*), min(u.since),
+           greatest(max(u.since) + make_interval(hours => l.value::int),
+                    (select max(n.overdue_at) from tekil.pending_operation n where n.kind = 'payment' and n.overdue_at <= moment)), l.value
       from tekil.action_limit l
-     cross join lateral tekil.oldest_unknown_payments(1000, moment - make_interval(hours => l.value::int)) u
+     cross join lateral tekil.due_unknown_payments(1000, moment - make_interval(hours => l.value::int), moment) u
      where l.limit_id = 'alarm_unknown_age' group by l.value
     union all
     -- Recovery gets five minutes for the refunds that it can resolve by itself.
@@ -30,8 +32,10 @@ begin
       join tekil.provider v on v.provider_id = r.provider_id
       join tekil.refund_state_change c on c.refund_id = r.refund_id and c.to_status = 'Unknown'
       join tekil.action_limit l on l.limit_id = 'alarm_unknown_age'
-     cross join lateral (select r.created_at + make_interval(hours => l.value::int) as overdue_at,
-                                c.at + case when v.can_inquiry or v.can_idempotent then interval '5 minutes' else '0' end as due_at) d
+      left join lateral (select x.overdue_at from tekil.pending_operation x where x.kind = 'refund' and x.id = r.refund_id limit 1) n on true
+     cross join lateral (select coalesce(n.overdue_at, r.created_at) + make_interval(hours => l.value::int) as overdue_at,
+                                coalesce(n.overdue_at,
+                                         c.at + case when v.can_inquiry or v.can_idempotent then interval '5 minutes' else '0' end) as due_at) d
      cross join lateral (select d.overdue_at < moment is true as is_overdue) a
      where r.status = 'Unknown' and (a.is_overdue or d.due_at <= moment)
      group by a.is_overdue, l.value

@@ -28,6 +28,11 @@ begin
                case w.kind when 'case' then tekil.case_amount(w.object_id::bigint, p.ends_at) else w.amount_minor end, w.currency, w.opened_at
           from period p join tekil.waiting_item w on w.opened_at < p.ends_at
          where w.kind in ('payment', 'refund', 'withdrawal', 'case', 'file') and w.status <> 'quarantined'
+        union all -- not in the inbox yet, but their money may belong to these days
+        select n.kind || '/' || n.id, 'unknown_' || n.kind, o.payment_id::text, o.provider_id,
+               (select x.invoice_id from tekil.payment x where x.operation_id = o.payment_id), o.amount_minor, o.currency, o.created_at
+          from period p, tekil.pending_operation n, lateral (select * from tekil.operation x where x.operation_id = n.reported_id limit 1) o
+         where n.kind <> 'withdrawal' and n.overdue_at > statement_timestamp() and o.created_at < p.ends_at
         union all
         select 'file/' || f.file_id, 'quarantined_file', f.file_id::text, f.provider_id, f.name, null, null, f.imported_at
           from period p join tekil.quarantined_file f on f.imported_at >= p.starts_at and f.imported_at < p.ends_at

@@ -7,16 +7,19 @@ select 'payment' as kind, r.operation_id::text as object_id, r.operation_id as r
        r.idempotency_key collate "default" as idempotency_key,
        (select p.unknown_reason from tekil.payment p where p.operation_id = r.operation_id and p.unknown_reason is not null) as cause
   from tekil.idempotency_record r where r.status = 'Unknown' and r.kind = 'payment' and isfinite(r.created_at)
+   and r.operation_id not in (select n.id from tekil.pending_operation n where n.kind = 'payment' and n.overdue_at > statement_timestamp())
 union all
 select 'payment', u.operation_id::text, u.operation_id, u.operation_id, 'Unknown'::text, u.since, u.amount_minor, u.currency, u.provider_id,
        u.merchant_id, u.invoice_id, u.idempotency_key collate "default",
        (select p.unknown_reason from tekil.payment p where p.operation_id = u.operation_id)
   from tekil.unknown_staged_payment u
+ where u.operation_id not in (select n.id from tekil.pending_operation n where n.kind = 'payment' and n.overdue_at > statement_timestamp())
 union all
 select 'refund', f.refund_id::text, f.refund_id, f.operation_id, f.status, f.created_at, f.amount_minor, f.currency, f.provider_id,
        f.merchant_id, (select p.invoice_id from tekil.payment p where p.operation_id = f.operation_id), f.merchant_key collate "default",
        f.unknown_reason
   from tekil.refund f where f.status = 'Unknown'
+   and f.refund_id not in (select n.id from tekil.pending_operation n where n.kind = 'refund' and n.overdue_at > statement_timestamp())
 union all
 select 'withdrawal', w.withdrawal_id::text, w.withdrawal_id, null::uuid, w.status, w.created_at, w.amount_minor, w.currency, w.provider_id,
        w.merchant_id, w.reference, w.idempotency_key, w.unknown_reason

@@ -1,6 +1,6 @@
--- needs: metrics/begin_gauge_sample overview/counted_payments overview/oldest_unknown_payments
+-- needs: metrics/begin_gauge_sample overview/counted_payments overview/due_unknown_payments
 -- Samples the database-wide gauges. Totals come from counters. The breakdown of Unknown payments and the busiest account
--- each read at most 5,000 rows by index, so the cost does not grow with the database.
+-- each read at most 5,000 rows by index, so the cost does not grow with the database. A pending operation counts once it is overdue.
 create or replace function tekil.sample_gauges(moment timestamptz) returns void
     language plpgsql security definer
     set search_path = pg_catalog
@@ -12,9 +12,10 @@ begin
         return;
     end if;
     with unreconciled (merchant_id, provider_id, payments, refunds, since) as (
-        select u.merchant_id, u.provider_id, 1, 0, u.since from tekil.oldest_unknown_payments(5000) u
+        select u.merchant_id, u.provider_id, 1, 0, u.since from tekil.due_unknown_payments(5000, 'infinity', moment) u
         union all
         select r.merchant_id, r.provider_id, 0, 1, r.created_at from tekil.refund r where r.status = 'Unknown'
+           and r.refund_id not in (select n.id from tekil.pending_operation n where n.kind = 'refund' and n.overdue_at > moment)
         union all
         select null, f.provider_id, 0, 0, f.imported_at from tekil.settlement_file f
          where f.file_id = (select min(c.file_id) from tekil.settlement_consequence c
@@ -27,6 +28,7 @@ begin
     insert into tekil.metric_sample (step_seconds, scope, at, subject_id, unknown_payments, unknown_refunds, reconcile_age_seconds)
     select 1, g.scope, s, g.subject_id,
            case g.scope when 'all' then (select coalesce(sum(c.payments), 0) from tekil.counted_payments c where c.status = 'Unknown')
+                                        - (select count(*) from tekil.pending_operation n where n.kind = 'payment' and n.overdue_at > moment)
                         else g.payments end,
            g.refunds, g.age
       from (select x.*, row_number() over (partition by x.scope order by x.payments desc, x.age desc) as rank,

@@ -64,7 +64,7 @@ begin
         perform tekil.observe_return(l, answers[l.arrival], instance) from unnest(lost) l where l.outcome = 'returned';
     end if;
     if 'unknown' = any (outcomes) then
-        perform tekil.keep_reports(operation_ids, codes, references_);
+        perform tekil.keep_reports(operation_ids, codes, references_, answers);
     end if;
     if contradictions is not null then
         perform tekil.open_report_cases(contradictions, reported, answers, instance);

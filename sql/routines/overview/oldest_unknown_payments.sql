@@ -1,26 +1,13 @@
--- needs: overview/unknown_staged_payment
--- The oldest Unknown payments that began before a time, each once. A null `most` means all.
+-- needs: overview/due_unknown_payments
+-- The oldest Unknown payments that began before a time, including pending ones.
 create or replace function tekil.oldest_unknown_payments(most int, before timestamptz default 'infinity')
     returns table (operation_id uuid, merchant_id bigint, provider_id bigint, invoice_id text, amount_minor bigint, currency text,
                    since timestamptz)
     language plpgsql stable rows 100
     set search_path = pg_catalog
-    set plan_cache_mode = force_generic_plan
-    set enable_seqscan = off
-    set jit = off
 as $$
-#variable_conflict use_column
 begin
-    return query
-    (select r.operation_id, r.merchant_id, r.provider_id, r.invoice_id, r.amount_minor, r.currency, r.created_at
-       from tekil.idempotency_record r
-      where r.status = 'Unknown' and r.kind = 'payment' and r.created_at < before order by r.created_at, r.operation_id limit most)
-    union all
-    select s.operation_id, s.merchant_id, s.provider_id, s.invoice_id, s.amount_minor, s.currency, s.since
-      from (select * from tekil.unknown_staged_payment x where x.created_at < before
-             order by x.created_at limit case when most is not null then greatest(most, 1000) end) s
-     where s.since < before
-     order by 7, 1 limit most;
+    return query select * from tekil.due_unknown_payments(most, before, 'infinity');
 end
 $$;
 revoke all on function tekil.oldest_unknown_payments from public;

@@ -522,8 +522,9 @@ private Q_SLOTS:
     void aWholeCauseIsResolvedByOneRequest()
     {
         seedAnOutage();
-        m_console->sql("insert into tekil.provider_report select operation_id, 'pending', 'ch_3' from tekil.payment"
-                       " where invoice_id = '3'");
+        m_console->sql(
+            "insert into tekil.provider_report select operation_id, 'pending', 'ch_3', now() - interval '2 days'"
+            " from tekil.payment where invoice_id = '3'");
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->summary().causes.size(), 1, kWait);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);

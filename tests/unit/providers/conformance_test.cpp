@@ -146,6 +146,9 @@ private Q_SLOTS:
                                                       + (outcome.code ? " " + *outcome.code : "");
             QCOMPARE(name + u": "_s + QString::fromStdString(result), name + u": "_s + row[u"expect"_s].toString());
             QVERIFY2(outcome.answer->find("PRIVATE") == std::string::npos, qPrintable(name));
+            if (row.contains(u"reason"_s))
+                QCOMPARE(parseJson(*outcome.answer)->at("pendingReason").text,
+                         row[u"reason"_s].toString().toStdString());
             if (row.contains(u"until"_s))
                 QCOMPARE(QString::fromStdString(outcome.stage.value().until), row[u"until"_s].toString());
             QCOMPARE(std::string(outcome.stage.value_or(StageDetails()).method["token"]),
