@@ -18,7 +18,7 @@ using Number = std::optional<std::int64_t>;
 enum Column : std::uint8_t {
     Verdict,
     Holder,
-    EarlierPayment,
+    Earlier,
     Detail,
     ProviderKind,
     Status,
@@ -56,7 +56,8 @@ db::Arguments argumentsOf(const Submission& submission)
     item.set("merchant", submission.merchantId).set("key", submission.key).set("hash", submission.hash);
     item.set("hash_version", kHashVersion).set("provider", request.provider).set("features", featuresOf(request));
     item.set("amount", request.amount.minor()).set("currency", request.amount.currency().code());
-    item.set("invoice", request.invoiceId).set("payment", request.paymentId);
+    item.set("invoice", request.invoiceId).set("payment", request.paymentId).set("kind", nameOf(request.kind));
+    item.set("type", request.paymentType.value_or(std::string(kDefaultPaymentType)));
     return item;
 }
 
@@ -85,9 +86,8 @@ Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const
     for (const OperationPtr& operation : batch) {
         const Request& request = operation->request();
         db::Arguments& item = items.emplace_back(argumentsOf(operation->submission()));
-        item.set("id", operation->id).set("kind", nameOf(request.kind)).set("is_number", request.invoiceIsNumber);
+        item.set("id", operation->id).set("is_number", request.invoiceIsNumber);
         item.set("account", request.accountId).set("credit_account", request.creditAccountId);
-        item.set("type", request.paymentType.value_or(std::string(kDefaultPaymentType)));
         item.set("customer", request.customerId).set("description", request.description);
         item.set("method", encrypted(request.method)).set("buyer", encrypted(request.buyer));
         item.set("checkout", request.checkout ? Text(request.checkout->json()) : std::nullopt);
@@ -207,7 +207,7 @@ std::optional<Response> ClaimStep::refusalOf(const Operation& operation, const d
     const std::string detail(rows.optionalText(row, Detail).value_or(""));
     if (verdict == "merchant_disabled")
         return refused(ErrorCode::Forbidden, "this merchant is disabled");
-    if (const auto earlier = rows.optionalUuid(row, EarlierPayment))
+    if (const auto earlier = rows.optionalUuid(row, Earlier))
         return Response{.kind = verdict == "expired" ? Response::Kind::Expired : Response::Kind::Mismatch,
                         .operationId = *earlier};
     if (verdict == "key_refused")

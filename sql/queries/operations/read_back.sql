@@ -1,12 +1,12 @@
 -- Why each request was not claimed. It is a statement of its own, because a claim's snapshot misses the record that it waited for.
 -- The verdict is that of the key's first request (mismatch | expired | replay | duplicate), or else the first failed check.
--- Where a payment's record has lost its hash or is gone for good, the payment's invoice and amount decide.
+-- Where the request's record has lost its hash or is gone for good, tekil.earlier_result decides.
 -- :account is the payer or the credited account, and 0 if the request has neither. A withdrawal that awaits approval repeats its 202.
 -- parameters: merchant[] key[] account[] provider[] amount[] currency[] invoice[] payment[] hash[] hash_version by_card[] features[]
+-- parameters: kind[] type[]
 select case when r.operation_id is null and m.merchant_id is null then 'merchant_disabled'
-            when p.operation_id is not null and (r.operation_id is null or r.operation_id = p.operation_id) then
-                 case when i.payment_id is null and (p.invoice_id, p.amount_minor, p.currency) = (i.invoice_id, i.amount_minor, i.currency)
-                      then 'expired' else 'mismatch' end
+            when e.operation_id is not null then 'expired'
+            when p.operation_id is not null then 'mismatch'
             when r.operation_id is not null then
                  case when (r.hash_version, r.request_hash) = (:hash_version::smallint, i.request_hash)
                       then case when h.body is null then r.on_repeat else 'replay' end else 'mismatch' end
@@ -22,7 +22,7 @@ select case when r.operation_id is null and m.merchant_id is null then 'merchant
             when a.is_wallet and not i.has_token and v.kind <> 'internal' then 'wallet'
             when i.amount_minor > m.amount_limit * 10::numeric ^ c.exponent and i.features is distinct from 'withdraw' then 'above_limit'
             when v.disabled then 'provider_disabled' end,
-       r.operation_id, p.operation_id,
+       case when e.operation_id is null then r.operation_id end, coalesce(e.operation_id, p.operation_id),
        coalesce(k.refusal, nullif(a.currency, i.currency),
                 (select min(f) from string_to_table(i.features, ',') f where f <> all (v.features))),
        v.kind, coalesce(r.response_status, h.status), coalesce(r.response_body, h.body),
@@ -31,16 +31,20 @@ select case when r.operation_id is null and m.merchant_id is null then 'merchant
        exists (select from tekil.outgoing_pause x where x.only_row)
   from unnest(:merchant::bigint[], :key::text[], :account::bigint[], :provider::text[], :amount::bigint[], :currency::text[],
     :invoice::text[], :payment::uuid[], :hash::bytea[],
-              :by_card::boolean[], :features::text[]) with ordinality
+              :by_card::boolean[], :features::text[], :kind::text[], :type::text[]) with ordinality
        as i (merchant_id, idempotency_key, account_id, provider_name, amount_minor, currency, invoice_id, payment_id, request_hash,
-             has_token, features, ord)
+             has_token, features, kind, payment_type, ord)
   left join tekil.key_response_of(i.merchant_id, i.idempotency_key) r on true
   left join lateral (select 202::smallint as status, tekil.withdrawal_json(w) as body from tekil.withdrawal w
                       where r.kind = 'withdrawal' and w.withdrawal_id = r.operation_id and w.approval = 'pending' offset 0) h on true
   cross join lateral (select case when r.operation_id is null then tekil.key_refusal(i.idempotency_key) end as refusal offset 0) k
-  left join lateral (select x.operation_id, x.invoice_id, x.amount_minor, x.currency
+  left join lateral (select tekil.earlier_result(i.merchant_id, i.idempotency_key, i.kind, i.payment_id, i.invoice_id, i.payment_type,
+                                                 i.amount_minor, i.currency) as operation_id
+                      where r.request_hash is distinct from i.request_hash offset 0) e
+         on r.hash_version = 0 or e.operation_id is distinct from r.operation_id
+  left join lateral (select x.operation_id
                        from (select * from tekil.payment_by_key y where y.idempotency_key = i.idempotency_key offset 0) x
-                      where (k.refusal is not null or r.hash_version = 0) and x.merchant_id = i.merchant_id
+                      where k.refusal is not null and x.merchant_id = i.merchant_id
                       order by x.created_at desc limit 1) p on true
   left join tekil.merchant m on m.merchant_id = i.merchant_id and not m.disabled
   left join tekil.merchant_account g on g.merchant_id = i.merchant_id

@@ -2,6 +2,7 @@
 -- Opens a wallet for a merchant and stores the response under its idempotency key, in one transaction. It runs as the owner,
 -- because an engine may grant no other account. Outcomes: opened | replay | mismatch | expired | key_refused,
 -- whose body is the reason. A key's history outlives its record, so it never opens a second wallet.
+-- A wallet without a customer id may have been erased, so it matches any.
 create or replace function tekil.open_wallet(merchant bigint, key text, id uuid, version smallint, hash bytea, wanted_currency text,
     customer text, instance uuid, out outcome text, out body text, out wallet bigint)
     language plpgsql security definer
@@ -12,12 +13,12 @@ declare
     claim tekil.claim_row;
     known record;
 begin
-    select a.account_id, case when (a.currency, a.owner_name) is not distinct from (wanted_currency, customer) then 'expired'
+    select a.account_id, case when a.currency = wanted_currency and (a.owner_name is null or a.owner_name = customer) then 'expired'
                               else 'mismatch' end
       into wallet, outcome
       from tekil.key_event e join tekil.account a on a.account_id = (e.facts ->> 'accountId')::bigint
      where e.merchant_id = merchant and e.idempotency_key = key and e.kind = 'claimed'
-       and not exists (select from tekil.key_record(merchant, key))
+       and not exists (select from tekil.key_record(merchant, key) r where r.kind = 'account' and r.hash_version <> 0)
      order by e.event_id desc limit 1;
     if found then
         return;

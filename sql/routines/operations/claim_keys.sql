@@ -1,4 +1,4 @@
--- needs: operations/claim_row operations/internal_key storage/key_refusal recovery/pauses_older_engine
+-- needs: operations/claim_row operations/internal_key storage/key_refusal recovery/pauses_older_engine operations/earlier_result
 -- The one claim: stores each request whose key is free, under a lease for `instance`, and returns those that it stored.
 -- The conflict has no target, because the profiles have different indexes. In the plain one, tombstones cause no conflict.
 create or replace function tekil.claim_keys(claims tekil.claim_row[], instance uuid, lease interval)
@@ -26,6 +26,13 @@ begin
        and (select true from tekil.idempotency_record t
              where (select s.key_profile = 'plain' from tekil.storage s) and t.merchant_id = c.merchant_id
                and t.idempotency_key = c.idempotency_key and t.shrunk_at is not null) is null
+       -- A retry must not run again after its record is gone. The accept refuses one whose payment is still in force.
+       and case when c.kind in ('payment', 'authorization', 'checkout') and (
+                     select true from (select x.operation_id, x.status from tekil.payment x where x.invoice_id = c.invoice_id offset 0) p
+                      where p.status = 'Failed' or (select true from tekil.correction k where k.object_id = p.operation_id limit 1) limit 1) is null
+                then true
+                else tekil.earlier_result(c.merchant_id, c.idempotency_key, c.kind, c.payment_id, c.invoice_id, c.payment_type,
+                                          c.amount_minor, c.currency) is null end
      order by c.merchant_id, c.idempotency_key collate "C"
     on conflict do nothing
     returning r.operation_id, r.provider_id;

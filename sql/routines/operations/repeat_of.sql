@@ -1,4 +1,4 @@
--- needs: operations/claim_row operations/key_response_of storage/key_refusal
+-- needs: operations/claim_row operations/key_response_of storage/key_refusal operations/earlier_result
 -- The outcome of a request that ends in its own transaction, and did not get its key: done (this very request, whose commit was in
 -- doubt) | replay | mismatch | expired | duplicate | key_refused, whose body is the reason.
 create or replace function tekil.repeat_of(claim tekil.claim_row, out outcome text, out first_id uuid, out response_status smallint, out body text)
@@ -7,8 +7,18 @@ create or replace function tekil.repeat_of(claim tekil.claim_row, out outcome te
 as $$
 declare
     known tekil.key_response;
+    earlier uuid;
 begin
     select * into known from tekil.key_response_of(claim.merchant_id, claim.idempotency_key);
+    if known.request_hash is distinct from claim.request_hash then
+        earlier := tekil.earlier_result(claim.merchant_id, claim.idempotency_key, claim.kind, claim.payment_id, claim.invoice_id,
+                                        claim.payment_type, claim.amount_minor, claim.currency);
+    end if;
+    if earlier is not null and (known.hash_version = 0 or earlier is distinct from known.operation_id) then
+        outcome := 'expired';
+        first_id := earlier;
+        return;
+    end if;
     outcome := case when not found then 'key_refused'
                     when (known.hash_version, known.request_hash) <> (claim.hash_version, claim.request_hash) then 'mismatch'
                     when known.operation_id = claim.operation_id then 'done' else known.on_repeat end;

@@ -33,7 +33,7 @@ Uuid holderOf(db::Connection& connection, const Books& books, const Wanted& want
     params.add(std::vector<std::int64_t>{books.merchant}).add(Outcomes{wanted.key});
     params.add(std::vector<std::optional<std::int64_t>>(1)).add(std::vector<std::optional<std::string>>(1));
     params.add(std::vector<std::int64_t>{wanted.amountMinor}).add(Outcomes{"TRY"});
-    params.add("{}").add("{}").add("{}").add(payments::kHashVersion).add("{}").add("{}");
+    params.add("{}").add("{}").add("{}").add(payments::kHashVersion).add("{}").add("{}").add("{}").add("{}");
     const db::Rows rows = must(connection.run(sql::operations::readBack, params, db::Mode::Reads));
     return rows.optionalUuid(0, 1).value_or(Uuid());
 }
