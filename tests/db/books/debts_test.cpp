@@ -24,6 +24,32 @@ private Q_SLOTS:
     }
     void cleanup() { QCOMPARE(m_shop->complaints(), ""s); }
 
+    void aCustomerIsNotErasedWhileMoneyIsOwedOrInDoubt_data() // NOLINT(readability-identifier-naming): QTest's name
+    {
+        QTest::addColumn<QString>("naming");
+        QTest::newRow("the wallet") << "update tekil.account set owner_name = 'C' where is_wallet; update "
+                                       "tekil.payment set customer_id = 'other'";
+        QTest::newRow("only its top-up") << "update tekil.payment set customer_id = 'C' where source = 'top_up'";
+    }
+    void aCustomerIsNotErasedWhileMoneyIsOwedOrInDoubt()
+    {
+        const QFETCH(QString, naming);
+        m_shop->sql("update tekil.account set is_wallet = true, owner_name = null where account_id = " + m_shop->wallet
+                    + "; " + naming.toStdString());
+        const auto problem = [this] {
+            return m_shop->sql("select problem ->> 'problem' from tekil.customer_erasure(1, 'C')");
+        };
+        m_shop->event(m_paid, "dispute_inquiry", "dp_1", "100.00");
+        QCOMPARE(problem(), "open_dispute"s);
+        m_shop->event(m_paid, "disputed", "dp_1", "100.00");
+        QCOMPARE(problem(), "open_debt"s);
+        m_shop->event(m_paid, "dispute_won", "dp_1", "100.00");
+        QCOMPARE(problem(), ""s);
+        QCOMPARE(m_shop->spend(2'000), "done"s);
+        m_shop->strayEvent("refunded", "re_1", "10.00", m_paid.id.text());
+        QCOMPARE(problem(), "open_case"s);
+    }
+
     void theNextCreditsPayTheDebtFirst_data() // NOLINT(readability-identifier-naming): QTest's name
     {
         QTest::addColumn<QString>("mode");
