@@ -237,6 +237,9 @@ private Q_SLOTS:
             engine = m_site->start("api", {}, restored->dsn());
             const std::int64_t earlier = std::exchange(wallet, std::stoll(openWallet(*engine)));
             QCOMPARE_GT(wallet, earlier);
+            QCOMPARE(restored->sql("select count(*) from pg_sequences where last_value >= 1000 and sequencename ~ "
+                                   "'_(merchant|provider|operator|case|file|line|notification)_id_seq$'"),
+                     "7"s);
             QCOMPARE(withdraw(*engine, kNeither, "lost").problem(), "outgoing-paused"s);
             QCOMPARE(refund(*engine, kNeither, paid, "lost-refund").problem(), "outgoing-paused"s);
             QCOMPARE(restored->sql(kPauseAlarms), "1"s);
