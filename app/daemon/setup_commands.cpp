@@ -270,6 +270,7 @@ void addMerchantCommands(const Noun& merchant)
     set->field("--provider", "provider", Type::Text, "The provider to use if a request names none");
     set->field("--limit", "limit", Type::TextOrNone, "The largest payment, in major units, or none");
     set->field("--rate", "rate", Type::NumberOrNone, "Requests per second, or none");
+    set->field("--api-version", "apiVersion", Type::Number, "The version of the merchant API: 1 or 2");
     set->finish();
     const auto withdrawals = merchant.add("withdrawals", "set",
                                           "Allows or forbids withdrawals, and sets their limits.");

@@ -32,8 +32,10 @@ Response responseOf(const Result<std::optional<Status>>& found)
 Result<void> readStatuses(const Context& context, db::Connection& connection, const std::vector<StatusQuery>& queries)
 {
     std::vector<db::Arguments> items;
-    for (const auto& [merchant, kind, id, key, onStatus] : queries)
+    for (const auto& [merchant, kind, id, key, onStatus, isResponse] : queries) {
         items.emplace_back().set("merchant", merchant).set("id", id).set("key", key).set("kind", nameOf(kind));
+        items.back().set("is_response", isResponse);
+    }
     const auto rows = db::runBatch(connection, sql::operations::lookUp, items, db::Mode::Reads);
     if (!rows)
         return rows.error();
@@ -56,7 +58,8 @@ StatusQuery statusQueryFor(const OperationPtr& operation)
     return {.merchantId = operation->submission().merchantId,
             .kind = operation->request().kind,
             .operationId = operation->id,
-            .onStatus = [operation](const auto& found) { operation->respond(responseOf(found)); }};
+            .onStatus = [operation](const auto& found) { operation->respond(responseOf(found)); },
+            .isResponse = true};
 }
 
 } // namespace tekil::operations

@@ -20,6 +20,7 @@ struct StatusQuery {
     std::optional<Uuid> operationId = {}; // this or the key
     std::optional<std::string> key = {};
     std::function<void(Result<std::optional<Status>>)> onStatus;
+    bool isResponse = false; // to a POST
 };
 
 Result<void> readStatuses(const Context& context, db::Connection& connection, const std::vector<StatusQuery>& queries);

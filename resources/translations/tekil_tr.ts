@@ -11923,6 +11923,30 @@
         <translation>24 saatte onaysız çekilebilecek en yüksek tutar. Boşsa eşik geçerlidir.</translation>
     </message>
     <message>
+        <source>API version</source>
+        <translation>API sürümü</translation>
+    </message>
+    <message>
+        <source>1 or 2. Only version 2 reports corrected outcomes.</source>
+        <translation>1 veya 2. Düzeltilen sonuçları yalnızca sürüm 2 bildirir.</translation>
+    </message>
+    <message>
+        <source>This customer&apos;s wallet %1 has a debt.</source>
+        <translation>Bu müşterinin %1 numaralı cüzdanının borcu var.</translation>
+    </message>
+    <message>
+        <source>An open case holds money in this customer&apos;s wallet %1.</source>
+        <translation>Bu müşterinin %1 numaralı cüzdanında açık bir vaka için bloke edilmiş para var.</translation>
+    </message>
+    <message>
+        <source>This customer&apos;s dispute %1 is still open.</source>
+        <translation>Bu müşterinin %1 itirazı hâlâ açık.</translation>
+    </message>
+    <message>
+        <source>This customer&apos;s case %1 is open or awaits a refund.</source>
+        <translation>Bu müşterinin %1 numaralı vakası açık veya iade bekliyor.</translation>
+    </message>
+    <message>
         <source>This customer&apos;s withdrawal %1 is still Processing or Unknown.</source>
         <translation>Bu müşterinin %1 para çekme işlemi hâlâ İşleniyor veya Belirsiz durumunda.</translation>
     </message>

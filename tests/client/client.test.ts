@@ -46,7 +46,7 @@ describe('The generated client', () => {
     assert.deepEqual([paid.data.status, paid.data.amount], ['Completed', '12.50']);
 
     const found = await client.GET('/payments', { params: { query: { idempotencyKey: header['Idempotency-Key'] } } });
-    assert.deepEqual(found.data, paid.data);
+    assert.deepEqual(found.data, { ...paid.data, paymentType: 'sale', provider: 'wallets' });
     const listed = await client.GET('/payments', { params: { query: { status: 'Completed', limit: 1 } } });
     assert.ok(listed.data && 'payments' in listed.data);
     assert.equal(listed.data.payments[0]?.operationId, paid.data.operationId);

@@ -27,12 +27,13 @@ QStringList types()
 {
     QStringList all;
     for (const QString& subject : {u"payment."_s, u"refund."_s})
-        for (const QString& event : {u"requested"_s, u"completed"_s, u"failed"_s, u"unknown"_s})
+        for (const QString& event : {u"requested"_s, u"completed"_s, u"failed"_s, u"unknown"_s, u"corrected"_s})
             all << subject + event;
-    all << u"payment.authorized"_s << u"payment.canceled"_s;
-    for (const QString& event : {u"opened"_s, u"won"_s, u"lost"_s, u"voided"_s})
+    all << u"payment.authorized"_s << u"payment.canceled"_s << u"payment.updated"_s << u"payment.capture_failed"_s
+        << u"payment.cancellation_failed"_s;
+    for (const QString& event : {u"opened"_s, u"won"_s, u"lost"_s, u"voided"_s, u"updated"_s})
         all << u"dispute."_s + event;
-    for (const QString& event : {u"completed"_s, u"failed"_s, u"unknown"_s, u"returned"_s})
+    for (const QString& event : {u"completed"_s, u"failed"_s, u"unknown"_s, u"returned"_s, u"corrected"_s})
         all << u"withdrawal."_s + event;
     return all;
 }

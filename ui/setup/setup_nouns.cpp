@@ -73,7 +73,7 @@ SetupNoun merchants()
         merchantColumns,
         merchantCells,
         ids("provider providers defaultAccountId accountIds doubtfulAccountIds limit rate refunds withdrawals "
-            "approveAbove dailyLimit "
+            "approveAbove dailyLimit apiVersion "
             "keyCreatedAt oldKeyExpiresAt"),
         {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
           Texts::tr("The merchant gets an API key, which is shown once."),
@@ -86,7 +86,8 @@ SetupNoun merchants()
           Approval,
           Texts::tr("Edit…"),
           {},
-          ids("provider defaultAccountId allowForeignAccount limit rate refunds withdrawals approveAbove dailyLimit")},
+          ids("provider defaultAccountId allowForeignAccount limit rate refunds withdrawals approveAbove dailyLimit "
+              "apiVersion")},
          {u"rotate"_s, kind, u"rotate_key"_s, Approval, Texts::tr("Rotate API key…"),
           Texts::tr("The new key is shown once. If the current key has leaked, revoke all keys first."),
           ids("overlapMs"), SecretKind::ApiKey},

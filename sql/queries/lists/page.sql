@@ -6,7 +6,8 @@ with after as materialized (
                       where i.merchant_id = $2)) as at),
 page as materialized (
     select l.* from after a, tekil.list_page($1, $2, $3::jsonb, a.at, $4, $6::int, $7::int) with ordinality l)
-select j.body, nullif(concat_ws('.', p.id, case when $7 is not null then (extract(epoch from p.created_at) * 1000000)::bigint end), ''),
+select tekil.versioned_json($2, j.body),
+       nullif(concat_ws('.', p.id, case when $7 is not null then (extract(epoch from p.created_at) * 1000000)::bigint end), ''),
        j.refunded_amount
   from after a
   left join page p on true

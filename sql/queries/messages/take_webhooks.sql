@@ -23,6 +23,6 @@ update tekil.webhook_delivery w
   from due d
  where w.ctid = d.ctid
 returning w.operation_id, w.sequence, w.tries, w.merchant_id, d.revision, tekil.message_id(w.operation_id, w.sequence, w.kind, w.body),
-          w.body, d.url, d.allow_private,
+          tekil.versioned_message(w.merchant_id, w.body), d.url, d.allow_private,
           (select string_agg(encode(s.secret, 'hex'), ' ' order by s.created_at desc) from tekil.webhook_secret s
             where s.merchant_id = w.merchant_id and (s.expires_at is null or s.expires_at > now()))

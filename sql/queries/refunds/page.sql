@@ -1,6 +1,6 @@
 -- A page of a payment's refunds as JSON with their cursors, newest first, after the refund $3. No row: this merchant has no
 -- such payment, or the cursor is not the payment's. An empty page is one row of nulls.
-select e.body, e.refund_id::text
+select tekil.versioned_json($1, e.body), e.refund_id::text
   from tekil.payment p
   left join tekil.refund s on s.refund_id = $3::uuid and s.operation_id = p.operation_id
   left join lateral (

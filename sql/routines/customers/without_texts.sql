@@ -6,3 +6,4 @@ create or replace function tekil.without_texts(body text) returns text
     return regexp_replace(tekil.without_metadata(body),
         ',"(?:reason|description|encryptedPaymentMethod)":"(?:[^"\\]|\\.)*"|,"destination":\{"token":"(?:[^"\\]|\\.)*"\}', '', 'g');
 revoke all on function tekil.without_texts from public;
+grant execute on function tekil.without_texts to tekil_engine;

@@ -1,3 +1,4 @@
+-- needs: versions/set_api_version
 -- Applies a change that tekil.preview_setup has accepted. Returns the merchant's number.
 create or replace function tekil.apply_merchant_change(merchant_name text, change jsonb, key_hash bytea) returns bigint
     language plpgsql
@@ -29,6 +30,7 @@ begin
                daily_limit = case when change ? 'dailyLimit' then (change ->> 'dailyLimit')::numeric else m.daily_limit end,
                disabled = case action when 'disable' then true when 'enable' then false else m.disabled end
          where m.merchant_id = known.merchant_id;
+        perform tekil.set_api_version(known.merchant_id, (change ->> 'apiVersion')::int) where change ? 'apiVersion';
     elsif action in ('rotate_key', 'revoke_old_keys', 'revoke_all_keys') then
         if action <> 'revoke_old_keys' then
             insert into tekil.merchant_old_key select known.api_key_hash, known.merchant_id, old_until where known.api_key_set_at is not null;

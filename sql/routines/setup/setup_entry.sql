@@ -13,7 +13,7 @@ select 'merchant' as noun, m.name as id, jsonb_build_object('merchantId', m.merc
            'defaultAccountId', m.default_account_id, 'provider', v.name, 'limit', trim_scale(m.amount_limit)::text,
            'rate', m.rate_per_second, 'refunds', m.refunds_allowed, 'withdrawals', m.withdrawals_allowed,
            'approveAbove', trim_scale(m.approve_above)::text, 'dailyLimit', trim_scale(m.daily_limit)::text,
-           'keyCreatedAt', tekil.utc_text(m.api_key_set_at),
+           'apiVersion', m.api_version, 'keyCreatedAt', tekil.utc_text(m.api_key_set_at),
            'oldKeyExpiresAt', (select tekil.utc_text(max(k.expires_at)) from tekil.merchant_old_key k
                                 where k.merchant_id = m.merchant_id and k.expires_at > statement_timestamp()),
            'providers', array(select a.provider from access a where a.merchant = m.name order by a.provider collate "C"),

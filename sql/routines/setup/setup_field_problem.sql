@@ -12,7 +12,7 @@ declare
     bounds int8range := case field
         when 'timeoutMs' then '[100,120000]' when 'keyWindowMs' then '[1,31536000000]' when 'inquiryGraceMs' then '[0,86400000]'
         when 'overlapMs' then '[0,2592000000]' when 'maxConcurrency' then '[1,1024]' when 'rate' then '[1,1000000]'
-        when 'ratePerMinute' then '[1,1000000]' when 'fetchEveryMs' then '[60000,86400000]' end::int8range;
+        when 'ratePerMinute' then '[1,1000000]' when 'fetchEveryMs' then '[60000,86400000]' when 'apiVersion' then '[1,2]' end::int8range;
     whole bigint := case when jsonb_typeof(value) = 'number' and given ~ '^[0-9]{1,18}$' then given::bigint end;
     decimal_value numeric := case when jsonb_typeof(value) = 'string' and given ~ '^[0-9]{1,15}([.][0-9]{1,4})?$' then given::numeric end;
 begin

@@ -10,7 +10,7 @@ as $$
         ('change_merchant', 'add',             '{provider}', '{defaultAccountId,allowForeignAccount,limit,rate,refunds,withdrawals,'
             'approveAbove,dailyLimit}', 'key_hash', true),
         ('change_merchant', 'set',             '{}', '{defaultAccountId,allowForeignAccount,provider,limit,rate,refunds,withdrawals,'
-            'approveAbove,dailyLimit}', null, true),
+            'approveAbove,dailyLimit,apiVersion}', null, true),
         ('change_merchant', 'enable',          '{}', '{}', null, true),
         ('change_merchant', 'disable',         '{}', '{}', null, false),
         ('change_merchant', 'rotate_key',      '{overlapMs}', '{}', 'key_hash', true),

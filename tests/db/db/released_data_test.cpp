@@ -195,6 +195,7 @@ private Q_SLOTS:
         const std::string cases
             = "select string_agg(kind || ' ' || at_risk_minor, ', ') from tekil.reconciliation_case "
               "where state = 'open'";
+        QCOMPARE(database.sql("select api_version from tekil.merchant"), "1"s);
         QCOMPARE(database.sql("select status || ' ' || taken_minor || ' ' || is_waiting from tekil.dispute"),
                  "open 10000 false"s);
         QCOMPARE(database.sql(cases), "suspense 8000"s);

@@ -2,6 +2,7 @@
 #include "tests/db/messages/outbox.h"
 #include "tests/support/database_reuse.h"
 #include "tests/support/test_main.h"
+#include "tests/support/version_2.h"
 
 #include <future>
 #include <mutex>
@@ -85,7 +86,7 @@ private Q_SLOTS:
         QCOMPARE(last.id, id.text() + "_2_PaymentCompleted");
         QCOMPARE(last.merchant, "shop");
         QVERIFY2(last.body.starts_with(R"({"type":"payment.completed","timestamp":"2)"), last.body.c_str());
-        QVERIFY2(last.body.ends_with(R"(Z","sequence":2,"data":)" + response + "}"), last.body.c_str());
+        QVERIFY2(last.body.ends_with(R"(Z","sequence":2,"data":)" + asRead(response) + "}"), last.body.c_str());
         QCOMPARE(outbox.sql("select sum(messages) from tekil.outbox_backlog_change"), "0");
     }
 

@@ -47,7 +47,7 @@ struct Keys : Books {
     std::string lookUp(const std::string& key)
     {
         db::Params params;
-        params.add(std::vector{merchant}).add("{null}").add(std::vector{key}).add("{payment}");
+        params.add(std::vector{merchant}).add("{null}").add(std::vector{key}).add("{payment}").add("{f}");
         const db::Rows rows = must(engine.run(sql::operations::lookUp, params));
         return rows.count() == 1 ? std::string(rows.text(0, 1)) : "";
     }
@@ -170,7 +170,8 @@ private Q_SLOTS:
                 params.add(std::vector{keys.merchant}).add(std::vector{key});
                 for (int unused = 0; unused < 7; ++unused)
                     params.add("{}");
-                must(keys.engine.run(sql::operations::readBack, params.add(1).add("{}").add("{}")));
+                must(keys.engine.run(sql::operations::readBack,
+                                     params.add(1).add("{}").add("{}").add("{payment}").add("{sale}")));
             }
         };
         work("1");

@@ -1,5 +1,6 @@
 // The webhook command and the broker options, as an administrator uses them.
 #include "tests/support/test_main.h"
+#include "tests/support/version_2.h"
 #include "tests/support/webhook_receiver.h"
 
 using namespace tekil::test;
@@ -24,7 +25,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(receiver.count(), std::size_t{2}, 20'000);
         const auto received = receiver.received();
         QCOMPARE(received[0].type + " " + received[1].type, "payment.completed refund.completed");
-        QVERIFY(received[0].body.ends_with("\"data\":" + paid.body + "}"));
+        QVERIFY(received[0].body.ends_with("\"data\":" + asRead(paid.body) + "}"));
         QVERIFY(received[1].body.ends_with("\"data\":" + refund.body + "}"));
         // After a restore, another refund can get the same sequence.
         QCOMPARE(received[1].id, paid.member("operationId") + "_4_RefundCompleted_" + refund.member("refundId"));

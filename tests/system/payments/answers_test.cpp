@@ -2,6 +2,7 @@
 // independent bookkeeper and `tekild verify` judge the books.
 #include "tests/support/engine_lab.h"
 #include "tests/support/test_main.h"
+#include "tests/support/version_2.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -150,7 +151,7 @@ void AnswersTest::anotherPayloadUnderAUsedKeyIs422AndTellsNothingOfTheFirst()
     QCOMPARE(other.member("retry"), std::string("new-key"));
     QVERIFY(other.body.find(first.member("operationId")) == std::string::npos);
     QVERIFY(other.body.find("Completed") == std::string::npos);
-    QCOMPARE(m_lab->get(first.header("Location")).body, first.body);
+    QCOMPARE(m_lab->get(first.header("Location")).body, asRead(first.body));
     QCOMPARE(m_lab->chargesOf(first.member("operationId")), 1);
 }
 
@@ -238,7 +239,7 @@ void AnswersTest::aSecondKeyForAPaidInvoiceIsRefusedAndNotBurned()
         QCOMPARE(second.member("retry"), std::string("never"));
         QCOMPARE(second.header("Location"), first.header("Location"));
         QCOMPARE(second.member("location"), first.header("Location"));
-        QCOMPARE(m_lab->get(second.header("Location")).body, first.body);
+        QCOMPARE(m_lab->get(second.header("Location")).body, asRead(first.body));
     }
     const Reply other = m_lab->post(payment("10.00"), key); // the key is free for another operation
     QCOMPARE(other.status, 201);
@@ -327,7 +328,7 @@ void AnswersTest::aPaymentIsFoundByItsIdAndByItsKeyByItsMerchantOnly()
          {paid.header("Location"), "/payments?idempotencyKey=" + key, "/payments?idempotencyKey=%22" + key + "%22"}) {
         const Reply found = m_lab->get(target);
         QCOMPARE(found.status, 200);
-        QCOMPARE(found.body, paid.body);
+        QCOMPARE(found.body, asRead(paid.body));
     }
     const std::string stranger = m_lab->addMerchant("stranger", m_lab->account());
     for (const std::string& target : {paid.header("Location"), "/payments?idempotencyKey=" + key}) {

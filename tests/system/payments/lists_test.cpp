@@ -3,6 +3,7 @@
 #include "tests/support/clear_text.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
+#include "tests/support/version_2.h"
 #include "tests/support/webhook_receiver.h"
 
 #include <QTest>
@@ -89,7 +90,7 @@ private Q_SLOTS:
             QVERIFY2(made.status == 201 && made.body.find(metadata) != std::string::npos, made.body.c_str());
             QCOMPARE(post(path, body, key).body, made.body);
             QCOMPARE(post(path, std::string(body).replace(body.find("Ş"), 2, "S"), key).status, 422);
-            QCOMPARE(read.body, made.body);
+            QCOMPARE(read.body, list == "payments" ? asRead(made.body) : made.body);
             QVERIFY(m_lab->get("/" + list + filter).body.starts_with("{\"" + list + "\":[" + read.body));
             if (!event.empty())
                 QTRY_VERIFY(isSent(event, metadata));
@@ -200,7 +201,7 @@ private Q_SLOTS:
         QCOMPARE(m_lab->tekild(erase).exitCode, 0);
         QCOMPARE(m_lab->owner(tablesWith("PRIVATE")), ""s);
         QCOMPARE(m_lab->sql("select bool_and(body::jsonb -> 'data' ? 'createdAt') from tekil.webhook_delivery"), "t"s);
-        QCOMPARE(move("/transfers", "private", texts + parties).status, 422);
+        QCOMPARE(move("/transfers", "private", texts + parties).problem(), "key-expired"s);
         QCOMPARE(walk("/payments?metadata.order=%C5%9E-1", "status").size(), std::size_t{2});
     }
 };

@@ -135,7 +135,9 @@ private Q_SLOTS:
         const std::string path = "/payments/" + paid.member("operationId");
         QCOMPARE(create(path + "/refunds", R"({"amount":"1.00","reason":"PRIVATE, as\\ asked"})").status, 201);
         QVERIFY(lab.becomes("select count(*) from tekil.webhook_delivery", "3"));
-        const std::string before = lab.get(path).body;
+        const std::string customer = R"(,"customerId":"PRIVATE-1")";
+        std::string before = lab.get(path).body;
+        before.erase(before.find(customer), customer.size());
 
         const Texts erase{"customer", "erase", "--merchant", "shop", "--customer", "PRIVATE-1"};
         QCOMPARE(lab.admin(erase, "payments"), "2"s);
@@ -144,8 +146,7 @@ private Q_SLOTS:
         QCOMPARE(lab.get("/payments?idempotencyKey=" + requests[2].key).body, before);
         QCOMPARE(lab.available(wallet), "9.00"s);
         for (const Request& request : requests) {
-            QCOMPARE(lab.postTo(request.path, request.body, request.key).status,
-                     request.path == "/accounts" ? 422 : 409);
+            QCOMPARE(lab.postTo(request.path, request.body, request.key).status, 409);
             // Another request must not be sent to the old payment for its result.
             QCOMPARE(lab.post(payment("5.00"), request.key).status, 422);
         }

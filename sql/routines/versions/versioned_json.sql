@@ -1,0 +1,45 @@
+-- needs: versions/with_members corrections/with_correction overview/pending_operation payments/amount_text
+-- An object as its merchant's API version shows it. `body` is version 1's JSON, whose first member identifies the object.
+-- Every member of version 2 is added here, so a reader that does not call this, such as an older engine, serves version 1.
+create or replace function tekil.versioned_json(merchant bigint, body text) returns text
+    language plpgsql stable strict
+    set search_path = pg_catalog
+as $$
+declare
+    id_member constant text := split_part(body, '"', 2);
+    object uuid;
+    account bigint;
+    members text;
+begin
+    if (select m.api_version from tekil.merchant m where m.merchant_id = merchant) = 1 then
+        return body;
+    elsif id_member = 'accountId' then
+        account := btrim(split_part(body, '"', 3), ':,');
+        return tekil.with_members(body, ',"held":"' || tekil.amount_text(
+            (select coalesce(sum(r.amount_minor), 0)::bigint from tekil.stored_reservation r
+              where r.account_id = account and r.is_indexed and r.status = 'Active' and r.holder = 'case'),
+            (select c.exponent from tekil.currency c where c.code = body::json ->> 'currency')) || '"');
+    elsif body !~ '^\{"(operation|refund|withdrawal)Id":"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"' or right(body, 1) <> '}' then
+        return body; -- also a damaged message, which must not fail its batch
+    end if;
+    object := split_part(body, '"', 4);
+    if id_member = 'operationId' then
+        select concat(',"customerId":' || to_json(o.customer_id), ',"paymentType":' || to_json(o.payment_type),
+                      ',"provider":' || (select to_json(v.name) from tekil.provider v where v.provider_id = o.provider_id),
+                      ',"creditAccountId":' || o.wallet) into members
+          from (select p.customer_id, p.payment_type, p.provider_id, case p.source when 'top_up' then p.collection_account_id end as wallet
+                  from tekil.payment p where p.operation_id = object
+                union all
+                select r.customer_id, r.payment_type, r.provider_id, r.credit_account_id
+                  from tekil.idempotency_record r where r.operation_id = object limit 1) o;
+    end if;
+    if starts_with(split_part(body, ',"status":"', 2), 'Unknown') then
+        members := concat(members, (select ',"pendingReason":' || to_json(n.reason) from tekil.pending_operation n where n.id = object));
+    elsif strpos(body, ',"completedAt":null') = 0 and strpos(body, ',"correction":{') = 0 then
+        body := tekil.with_correction(body, object);
+    end if;
+    return tekil.with_members(body, members);
+end
+$$;
+revoke all on function tekil.versioned_json from public;
+grant execute on function tekil.versioned_json to tekil_engine;
