@@ -3,6 +3,7 @@
 #include "sql_console.h"
 #include "ui/inbox/inbox_source.h"
 #include "ui/records/operation/link_list.h"
+#include "ui/records/operation/revision_text.h"
 #include "ui/records/recovery/work_text.h"
 
 #include <QStackedLayout>
@@ -52,7 +53,7 @@ void ItemPanel::retranslate()
         amount = Amount{m_item[u"amount_minor"].toInteger(), m_item[u"exponent"].toInt(), text(u"currency")};
     head()->setHead(
         {{Shape::Waiting, recovery::itemKindText(text(u"kind")), {}}, {}, recovery::itemCauseText(m_item), {}, amount});
-    m_advice->setText(recovery::itemAdvice(m_item));
+    m_advice->setText(revisionText(m_item[u"revision"].toObject(), recovery::itemAdvice(m_item)));
     const std::int64_t deadlineUs = details[u"deadline_us"].toInteger();
     QVector<Fact> facts{{tr("Reference"), text(u"reference")},
                         {tr("Merchant"), text(u"merchant")},

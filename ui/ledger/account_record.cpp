@@ -15,8 +15,8 @@ constexpr qsizetype kMostHeld = 100; // one more is read, to know that there are
 Hold holdOf(const Row& row)
 {
     const std::optional<ReservationState> state = reservationStateFromName(row.text(4).toStdString());
-    const bool isWithdrawal = row.text(2) == u"withdrawal"_s;
-    const std::optional<Shape> holder = isWithdrawal ? Shape::Processing : statusFromName(row.text(8));
+    const bool isWithdrawal = row.text(2) == u"withdrawal"_s, isForCase = row.text(2) == u"case"_s;
+    const std::optional<Shape> holder = isWithdrawal || isForCase ? Shape::Processing : statusFromName(row.text(8));
     TEKIL_CHECK(state.has_value() && holder.has_value());
     return {row.text(0),
             row.text(1),
@@ -28,7 +28,8 @@ Hold holdOf(const Row& row)
             row.text(7),
             *holder,
             row.text(9),
-            isWithdrawal ? row.text(8) : QString()};
+            isWithdrawal ? row.text(8) : QString(),
+            isForCase};
 }
 
 PostingMode modeOf(const QString& name)

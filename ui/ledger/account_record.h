@@ -22,6 +22,7 @@ struct Hold {
     Shape holder = Shape::Processing; // of what it is held for
     QString failure; // the decline's or the failure's code
     QString withdrawalStatus = {}; // if it is held for a withdrawal
+    bool isForCase = false;
     friend bool operator==(const Hold&, const Hold&) = default;
 };
 

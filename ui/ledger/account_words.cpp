@@ -172,6 +172,8 @@ QString holdsOf(const AccountRecord& record)
 
 QString outcomeOf(const Hold& hold, std::int64_t nowUs)
 {
+    if (hold.isForCase)
+        return Words::tr("held until its case ends");
     if (!hold.withdrawalStatus.isEmpty())
         return Words::tr("withdrawal: %1", "its status")
             .arg(hold.failure.isEmpty() ? ui::statusWord(hold.withdrawalStatus).word

@@ -5,6 +5,6 @@ select r.operation_id::text, coalesce('withdrawal/' || w.movement_id, r.payment_
   from console.active_reservation a
  cross join lateral (select * from console.balance_reservation x where x.operation_id = a.operation_id offset 0) r
   left join console.payment p on p.operation_id = r.payment_id
-  left join lateral (select * from console.movement x where r.holder = 'withdrawal' and x.movement_id = r.operation_id offset 0) w on true
+  left join lateral (select * from console.movement x where r.holder in ('withdrawal', 'case') and x.movement_id = r.payment_id offset 0) w on true
  where a.account_id = :account_id::bigint and coalesce(p.status, w.status) is not null
  order by r.created_us, r.operation_id limit 101

@@ -17,7 +17,7 @@ select p.record_id::text, to_jsonb(p)::text,
 --@ where transfer
    and p.kind = 'transfer'
 --@ where state
-   and (p.shown_status = :state or p.status = 'open' and :state = 'Open')
+   and (replace(p.shown_status, 'Corrected', '') = :state or p.status = 'open' and :state = 'Open')
 --@ where operation
    and p.record_id = :operation_id::uuid
 --@ where word

@@ -3,6 +3,7 @@
 
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/records/actions/action_words.h"
+#include "ui/records/operation/revision_text.h"
 #include "ui/records/payments/notes_block.h"
 #include "ui/records/transfers/record_link.h"
 #include "ui/widgets/text/format.h"
@@ -98,8 +99,8 @@ void CaseDetail::showRecord()
         showPending(tr("A request is pending approval."),
                     tr("%1, by %2", "what was asked for, who").arg(actions::kindWord(request->kind), request->maker),
                     request->id);
-    m_whatToDo->setText(words.whatToDo);
-    m_whatToDo->setVisible((found.isOpen || found.isRefundDue) && !words.whatToDo.isEmpty());
+    m_whatToDo->setText(revisionText(found.revision, found.isOpen || found.isRefundDue ? words.whatToDo : QString()));
+    m_whatToDo->setVisible(!m_whatToDo->text().isEmpty());
     m_outcome->setText(outcomeText());
     m_outcome->setVisible(!m_outcome->text().isEmpty());
     const QVector<ChangeRow> differences = differencesOf(found);

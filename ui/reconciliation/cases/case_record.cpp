@@ -73,6 +73,7 @@ std::optional<CaseRecord> caseOf(const Answer& answer)
     record.takenBy = row.text(21);
     record.isTakerAway = row.boolean(22);
     record.isMine = row.boolean(23);
+    record.revision = QJsonDocument::fromJson(row.text(27).toUtf8()).object();
     for (const Row& fact : answer.rows.at(1))
         record.facts << CaseFact{fact.int64(0), QJsonDocument::fromJson(fact.text(2).toUtf8()).object()};
     record.notes = payments::deskNotesOf(answer.rows.at(2));

@@ -50,6 +50,7 @@ struct CaseRecord {
     bool isCritical = false, isOpen = true;
     std::int64_t openedUs = 0, resolvedUs = 0;
     std::optional<Amount> atRisk;
+    QJsonObject revision; // of console.revision
     QString provider, dueOn; // a day as the database writes it
     bool isOverdue = false;
     int ageDays = 0; // business days

@@ -101,7 +101,9 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
     else if (amount && told.contains(u"expectedMinor"_s)) // of commissions: what was agreed
         here = Amount{told.value(u"expectedMinor"_s).toInteger(), amount->exponent, amount->currency};
     add(Words::tr("Amount"), here ? moneyOf(*here) : QString(), amount ? moneyOf(*amount) : QString());
-    add(Words::tr("Status"), record.paymentState.isEmpty() ? QString() : statusWord(record.paymentState).word,
+    const QString status = record.isOpen ? record.revision[u"outcome"].toString(record.paymentState)
+                                         : record.paymentState;
+    add(Words::tr("Status"), status.isEmpty() ? QString() : statusWord(status).word,
         isMissing                                         ? Words::tr("not in the files")
         : told.value(u"unreadColumn"_s) == u"auth_code"_s ? Words::tr("no authorization code")
         : told.contains(u"unreadColumn"_s)   ? Words::tr("see column %1").arg(told.value(u"unreadColumn"_s).toString())
@@ -109,6 +111,7 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
         : told.contains(u"kind"_s)           ? lineKindWord(told.value(u"kind"_s).toString())
         : told.value(u"proof"_s) == u"captured"_s ? Words::tr("charged")
         : told.value(u"proof"_s) == u"paid"_s     ? Words::tr("paid")
+        : told.value(u"proof"_s) == u"lapsed"_s   ? Words::tr("canceled")
         : told.value(u"proof"_s) == u"declined"_s ? Words::tr("declined")
                                                   : QString());
     add(Words::tr("Provider ref."), record.providerReference, told.value(u"providerReference"_s).toString());
@@ -142,6 +145,8 @@ QString factLine(const CaseFact& fact, const CaseRecord& record)
                 parts << fact.facts.value(name).toString();
     if (fact.facts.value(u"takenBack"_s).toBool())
         parts << Words::tr("unmatched");
+    if (fact.facts.value(u"dismissed"_s).toBool())
+        parts << Words::tr("dismissed as wrong");
     if (fact.facts.value(u"voided"_s).toBool())
         parts << Words::tr("file voided");
     return parts.join(u" · "_s);

@@ -482,6 +482,13 @@ QString warningWords(const QString& code)
     if (code == u"similar_movement"_s)
         return Words::tr(
             "This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.");
+    if (code == u"taken_twice"_s)
+        return Words::tr(
+            "The provider has already taken back money of this payment. Confirm that this is a separate movement.");
+    if (code == u"paid_twice"_s)
+        return Words::tr("Its invoice or reference has been used again since, so it may now be paid twice.");
+    if (code == u"completes_payment"_s)
+        return Words::tr("The payment is corrected to Completed, and its charge can no longer be refunded here.");
     if (code == u"uses_suspense"_s)
         return Words::tr("Suspense is used because the account is unknown or closed.");
     if (code == u"overlap_not_recorded"_s)

@@ -32,8 +32,10 @@ constexpr std::array<Kind, 42> kKinds{{
                                     "charge as refunded. The merchant "
                                     "can submit a new payment.")},
     {"late_decline", QT_TRANSLATE_NOOP("CaseWords", "Declined after completion"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider declined a payment that completed in Tekil."),
-     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider. If it was not charged, post the difference.")},
+     QT_TRANSLATE_NOOP("CaseWords", "The provider has declined a completed payment, or has taken such a decline back."),
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "Confirm with the provider, then post the difference. That corrects the payment and its invoice.")},
     {"cannot_post", QT_TRANSLATE_NOOP("CaseWords", "Posting failed"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider responded, but the ledger rejected the entries."),
      QT_TRANSLATE_NOOP("CaseWords", "Check the payment's accounts, then resolve it.")},
@@ -125,11 +127,11 @@ constexpr std::array<Kind, 42> kKinds{{
      QT_TRANSLATE_NOOP("CaseWords", "Look it up at the provider. If it concerns a payment here, record the dispute on "
                                     "that payment. Then close the case.")},
     {"dispute_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Dispute lost after a win"),
-     QT_TRANSLATE_NOOP("CaseWords",
-                       "The provider reported a dispute as won, and later as lost. The win is still posted."),
      QT_TRANSLATE_NOOP(
          "CaseWords",
-         "Ask the provider which is right. A chargeback in its next report is posted as usual. Then close the case.")},
+         "The provider reported a dispute as won, and later as lost or open again. The win is still posted."),
+     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider which is right. If it took the money again, post the difference. "
+                                    "Otherwise close the case.")},
     {"voided_failure", QT_TRANSLATE_NOOP("CaseWords", "Failed by a voided file"),
      QT_TRANSLATE_NOOP("CaseWords",
                        "This payment or its refund was failed on the evidence of a file that is now voided."),

@@ -66,6 +66,8 @@ StateWord statusWord(const QString& shownStatus)
     static const QHash<QString, std::pair<Shape, const char*>> words{
         {u"CanceledButCharged"_s, {Warning, QT_TRANSLATE_NOOP("OperationText", "Canceled, but charged")}},
         {u"FailedButCharged"_s, {Warning, QT_TRANSLATE_NOOP("OperationText", "Failed, but charged")}},
+        {u"CorrectedFailed"_s, {Failed, QT_TRANSLATE_NOOP("OperationText", "Failed (corrected)")}},
+        {u"CorrectedCompleted"_s, {Completed, QT_TRANSLATE_NOOP("OperationText", "Paid (corrected)")}},
         {u"ChargedTwice"_s, {Warning, QT_TRANSLATE_NOOP("OperationText", "Charged twice")}},
         {u"Disputed"_s, {Warning, QT_TRANSLATE_NOOP("OperationText", "Disputed")}},
         {u"ChargedBack"_s, {Completed, QT_TRANSLATE_NOOP("OperationText", "Charged back")}},

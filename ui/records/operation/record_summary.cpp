@@ -4,6 +4,7 @@
 #include "ui/records/metadata/metadata_block.h"
 #include "ui/records/operation/dispute_text.h"
 #include "ui/records/operation/link_list.h"
+#include "ui/records/operation/revision_text.h"
 #include "ui/records/payments/customer_block.h"
 #include "ui/records/payments/notes_block.h"
 #include "ui/records/payments/payment_timeline.h"
@@ -157,10 +158,12 @@ void RecordSummary::setRecord(const PaymentRecord& record, std::int64_t nowUs)
 {
     m_record = record;
     const bool isDispute = record.kind == u"dispute";
-    m_advice->setText(isDispute ? disputes::disputeAdvice(record, nowUs) : transfers::movementAdvice(record));
+    m_advice->setText(isDispute                   ? disputes::disputeAdvice(record, nowUs)
+                      : record.revision.isEmpty() ? transfers::movementAdvice(record)
+                                                  : revisionText(record.revision));
     m_evidence->setEvidence(openEvidence(record));
     m_advice->setHidden(m_advice->text().isEmpty());
-    m_diagram->setHidden(isDispute);
+    m_diagram->setHidden(isDispute || record.shownStatus.startsWith(u"Corrected"));
     if (record.stages)
         m_diagram->setChain(statusChainOf(record));
     else

@@ -107,7 +107,9 @@ QStringList outcomeSentences(const PaymentRecord& record, const Formatter& words
         return {with(kChecked, record.amountMinor)};
     if (record.status() == Shape::AwaitingCustomer || record.status() == Shape::Authorized)
         return {with(record.status() == Shape::Authorized ? kHeld : kAwaiting, record.amountMinor)};
-    if (record.state == PaymentState::Failed && cost.extraCharges == 0) {
+    if (record.shownStatus == u"CorrectedCompleted")
+        return {with(kCharged, record.effectiveMinor).arg(words.date(record.completedUs))};
+    if ((record.state == PaymentState::Failed || record.shownStatus == u"CorrectedFailed") && cost.extraCharges == 0) {
         if (!openEvidence(record).isEmpty())
             return {with(kChecked, record.amountMinor)};
         if (const std::optional<Operation>& other = record.invoicePayment)

@@ -65,6 +65,7 @@ PaymentRecord headOf(const Row& row)
     head.openKind = json[u"open_kind"].toString();
     head.outcomes = json[u"outcomes"].toVariant().toStringList();
     head.evidence = json[u"evidence"].toArray();
+    head.revision = json[u"revision"].toObject();
     head.dispute = json[u"dispute"].toObject();
     if (json[u"invoice_payment"].isObject())
         head.invoicePayment = operationOf(json[u"invoice_payment"].toObject());

@@ -108,6 +108,7 @@ struct PaymentRecord : Operation {
     QJsonArray evidence;
     std::optional<Operation> invoicePayment; // the payment that holds the invoice of a failed one
     QJsonObject dispute;                     // a dispute's row of console.dispute
+    QJsonObject revision; // of console.revision
     QVector<StateChange> changes;
     QVector<Attempt> attempts;
     QVector<KeyEvent> events;

@@ -3,6 +3,7 @@
 #include "core/base/currency.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/cases/case_kinds.h"
+#include "ui/records/operation/revision_text.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/records/payments/stage_words.h"
 #include "ui/records/transfers/movement_text.h"
@@ -205,6 +206,12 @@ void laterWordsFor(const PaymentRecord& record, const KeyEvent& event, TimelineE
     } else if (event.kind == u"settlement"_s) {
         out.text = settlementSentence(record, event);
         out.group = u"inquiries"_s;
+    } else if (event.kind == u"report"_s) {
+        out.text = reportEventText(event.facts, record.provider);
+        out.group = u"inquiries"_s;
+    } else if (event.kind == u"correction"_s) {
+        out.text = correctionEventText(event.facts);
+        out.group = u"acts"_s;
     } else if (event.kind == u"resolved"_s) {
         out.text = resolvedSentence(record, event);
         out.group = u"acts"_s;
@@ -257,8 +264,10 @@ TimelineEvent wordsFor(const PaymentRecord& record, const KeyEvent& event)
         out.icon = Icon::ArrowRight;
         out.group = u"attempts"_s;
     } else if (kind == u"not_sent"_s) {
-        out.text = event.facts.contains(u"httpStatus"_s) ? Words::tr("The provider did not execute the request")
-                                                         : Words::tr("Not sent: no connection to the provider");
+        const QString obstacle = obstacleText(event.facts.value(u"code"_s).toString());
+        out.text = !obstacle.isEmpty()                     ? obstacle
+                   : event.facts.contains(u"httpStatus"_s) ? Words::tr("The provider did not execute the request")
+                                                           : Words::tr("Not sent: no connection to the provider");
         out.group = u"attempts"_s;
     } else if (kind == u"answer"_s) {
         out.text = answerSentence(record, event);

@@ -4,6 +4,7 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/cases/case_kinds.h"
 #include "ui/records/operation/dispute_text.h"
+#include "ui/records/operation/revision_text.h"
 #include "ui/records/payments/stage_words.h"
 #include "ui/records/transfers/movement_text.h"
 #include "ui/widgets/text/amount_reading.h"
@@ -87,7 +88,7 @@ QString sentence(const QString& code)
         return Words::tr("The authorization expired, and the provider refuses to cancel it");
     if (code == u"cannot_be_booked"_s)
         return Words::tr("The request could not be accepted after a restore");
-    return {};
+    return obstacleText(code);
 }
 
 QString httpSentence(const QString& code)
@@ -219,6 +220,10 @@ QString failureSentence(const QString& code)
 
 QString whyFailed(const PaymentRecord& record)
 {
+    for (const KeyEvent& event : record.events)
+        if (QString obstacle = obstacleText(event.facts[u"code"].toString());
+            !obstacle.isEmpty() && !record.isPayment())
+            return obstacle;
     if (record.kind == u"withdrawal")
         return transfers::withdrawalFailure(record.failureCode);
     if (record.failureCode == u"not_charged" && record.outcomeSource == u"settlement")
@@ -321,7 +326,9 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
         add(Words::tr("Funds"), record.isByToken() ? Words::tr("not credited until the outcome is known")
                                                    : Words::tr("reserved until the outcome is known"));
     facts += stageFactsOf(record);
-    if (record.status() == Shape::Failed || record.shownStatus == u"Failed")
+    if (record.shownStatus.startsWith(u"Corrected"))
+        add(Words::tr("First outcome"), statusWord(record.merchantStatus).word);
+    else if (record.status() == Shape::Failed || record.shownStatus == u"Failed")
         facts << Fact{Words::tr("Failure reason"), whyFailed(record), true};
     add(Words::tr("Decline code"), record.declineCode, true);
     add(Words::tr("Outcome from"), sourceOfOutcome(record.outcomeSource));

@@ -1,5 +1,6 @@
 #include "ui/records/transfers/movement_text.h"
 
+#include "ui/records/operation/revision_text.h"
 #include "ui/records/payments/payment_words.h"
 
 #include <QCoreApplication>
@@ -80,7 +81,8 @@ QString movementAdvice(const payments::PaymentRecord& movement)
         return MovementText::tr("The bank returned it, and its entries were reversed.");
     if (movement.merchantStatus == u"Failed"_s)
         return MovementText::tr("%1. No money was moved.", "why it failed")
-            .arg(withdrawalFailure(movement.failureCode));
+            .arg(movement.kind == u"transfer" ? withdrawalFailure(movement.failureCode)
+                                              : payments::whyFailed(movement));
     return {};
 }
 
@@ -94,6 +96,8 @@ QString transferEventText(const QJsonObject& facts)
 QString withdrawalEventText(const QJsonObject& facts, const QString& provider)
 {
     const QString step = facts[u"step"_s].toString();
+    if (QString obstacle = obstacleText(facts[u"code"_s].toString()); !obstacle.isEmpty())
+        return obstacle;
     if (step == u"accepted"_s)
         return facts.contains(u"needsApproval"_s) ? MovementText::tr("Amount reserved, approval required")
                                                   : MovementText::tr("Amount reserved");

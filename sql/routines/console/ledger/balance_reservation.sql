@@ -1,7 +1,9 @@
 -- needs: console/people/reads_customers compact/balance_reservation
--- What is held for a payment, a refund of it or a withdrawal, and how the hold ended.
+-- What is held for a payment, a refund of it, a withdrawal or a case of theirs, and how the hold ended.
 create view console.balance_reservation as
-select r.operation_id, r.holder, coalesce(f.operation_id, r.operation_id) as payment_id, r.account_id,
+select r.operation_id, r.holder, coalesce(f.operation_id, (
+           select k.subject from tekil.case_reservation x join tekil.reconciliation_case k using (case_id)
+            where r.holder = 'case' and x.reservation_id = r.operation_id), r.operation_id) as payment_id, r.account_id,
        case when a.kind = 'customer' and not (select console.reads_customers()) then '•••' || right(a.owner_name, 2)
             else a.owner_name end as owner_name,
        r.amount_minor, r.currency, c.exponent, r.status,

@@ -20,8 +20,12 @@ select x.kind, x.record_id, x.payment_id, x.status, x.shown_status, x.amount_min
                p.description, p.created_at, p.completed_at, null::timestamptz as returned_at, null::timestamptz as deadline_at
           from tekil.payment p
         union all
-        select 'refund', f.refund_id, f.operation_id, f.status, case when f.reversed_at is null then f.status else 'Failed' end,
-               f.amount_minor, f.amount_minor, f.currency, (select p.invoice_id from tekil.payment p where p.operation_id = f.operation_id),
+        select 'refund', f.refund_id, f.operation_id, f.status,
+               case when f.status <> 'Failed' and f.reversed_at is null then f.status
+                    when (select k.outcome from tekil.correction k where k.object_id = f.refund_id order by k.sequence desc limit 1) = 'Completed'
+                        then 'CorrectedCompleted' else 'Failed' end,
+               coalesce((select k.amount_minor from tekil.correction k where k.object_id = f.refund_id order by k.sequence desc limit 1), f.amount_minor),
+               f.amount_minor, f.currency, (select p.invoice_id from tekil.payment p where p.operation_id = f.operation_id),
                f.merchant_key collate "default", f.merchant_id, f.provider_id, f.provider_reference, f.account_id,
                (select p.account_id from tekil.payment p where p.operation_id = f.operation_id),
                case when f.reversed_at is null then coalesce(f.decline_code, f.failure_code) else 'refund_reversed' end, f.unknown_reason,
@@ -36,8 +40,11 @@ select x.kind, x.record_id, x.payment_id, x.status, x.shown_status, x.amount_min
         union all
         select 'withdrawal', w.withdrawal_id, null::uuid, w.status,
                case when w.approval = 'pending' then 'AwaitingApproval'
-                    when w.status = 'Completed' and w.returned_at is not null then 'Returned' else w.status end,
-               w.amount_minor, w.amount_minor, w.currency, w.reference, w.idempotency_key, w.merchant_id, w.provider_id, w.provider_reference,
+                    when w.status = 'Completed' and w.returned_at is not null then 'Returned'
+                    else coalesce((select case when k.outcome in (w.status, 'Returned') then k.outcome else 'Corrected' || k.outcome end
+                                     from tekil.correction k where k.object_id = w.withdrawal_id order by k.sequence desc limit 1), w.status) end,
+               coalesce((select k.amount_minor from tekil.correction k where k.object_id = w.withdrawal_id order by k.sequence desc limit 1), w.amount_minor),
+               w.amount_minor, w.currency, w.reference, w.idempotency_key, w.merchant_id, w.provider_id, w.provider_reference,
                w.account_id, null::bigint, coalesce(w.decline_code, w.failure_code), w.unknown_reason, w.return_code, w.destination,
                w.description, w.created_at, w.completed_at, w.returned_at, null::timestamptz
           from tekil.withdrawal w

@@ -1,7 +1,7 @@
 -- needs: console/records/record console/payments/key_requests records/invoice_payments
 -- The events of a record, in no order. A payment also has the requests under the keys of its refunds, captures and cancellations, whose
 -- facts name that operation in `of`, and an event invoice_payment for each other payment of its invoice. A request that got the stored
--- response has its responseStatus while the key is kept.
+-- response has its responseStatus while the key is kept. The events `report` and `correction` show how the provider revised it.
 create function console.record_history(id uuid)
     returns table (kind text, facts jsonb, at_us bigint, event_id bigint, operation_id uuid, instance_id uuid, idempotency_key text,
                    merchant_name text)
@@ -42,11 +42,24 @@ begin
         union all
         select 'invoice_payment', jsonb_build_object('status', coalesce(o.stage, o.status)),
                (extract(epoch from o.created_at) * 1000000)::bigint, 0, o.operation_id, null, o.idempotency_key collate "default", r.merchant
-          from tekil.invoice_payments(id) o)
+          from tekil.invoice_payments(id) o
+        union all
+        -- A report that agrees with the record matters only after one that did not.
+        select 'report', jsonb_strip_nulls(jsonb_build_object('report', j.report, 'verdict', j.verdict, 'amountMinor', j.amount_minor,
+                   'providerReference', j.reference, 'of', case when j.kind in ('refund', 'capture', 'cancellation') then j.kind end)),
+               (extract(epoch from j.at) * 1000000)::bigint, 0, id, null, r.idempotency_key, r.merchant
+          from (select x.*, bool_or(x.verdict = 'contradiction') over (partition by x.object_id order by x.at) as was_contradicted
+                  from tekil.judged_report x where x.owner_id = coalesce(r.payment_id, id) and id in (x.owner_id, x.object_id)) j
+         where j.verdict in ('contradiction', 'stale') or j.verdict = 'repeat' and j.was_contradicted and j.report in ('executed', 'declined')
+        union all
+        select 'correction', jsonb_build_object('outcome', c.outcome, 'amountMinor', c.amount_minor), (extract(epoch from c.at) * 1000000)::bigint,
+               0, id, null, r.idempotency_key, r.merchant
+          from tekil.correction c where c.object_id = id)
     select e.kind, e.facts || case when e.kind in ('claimed', 'replay') then jsonb_strip_nulls(jsonb_build_object('responseStatus', (
                select k.response_status from tekil.idempotency_record k where k.operation_id = e.operation_id))) else '{}' end,
            e.at_us, e.event_id, e.operation_id, e.instance_id, e.idempotency_key, e.merchant_name
-      from event e;
+      from event e
+     where e.kind <> 'lease_lost' or e.facts ? 'attempt' or not exists (select from event o where o.kind = 'report');
 end
 $$;
 revoke all on function console.record_history(uuid) from public;

@@ -1,4 +1,4 @@
--- needs: console/records/record console/payments/payment console/disputes/dispute records/outcome_source records/invoice_payments console/inbox/inbox
+-- needs: console/records/revision console/records/record console/payments/payment console/disputes/dispute records/outcome_source records/invoice_payments console/inbox/inbox
 -- A row of console.record with what only the record itself shows, or null. next_action is approval, inquiry, contact_provider, transit,
 -- provider, customer, capture, refund_extra or submit_evidence. invoice_payment is the later payment that now holds a failed one's invoice.
 create function console.record_of(id uuid) returns jsonb
@@ -24,12 +24,14 @@ begin
                    'source', p.source, 'cost', console.payment_summary(id), 'invoice_payment', (
                        select to_jsonb(o) from tekil.invoice_payments(id) x
                         cross join lateral (select * from console.record y where y.record_id = x.operation_id offset 0) o
-                        where p.ledger_status = 'Failed' and x.status <> 'Failed' limit 1))
+                        where (p.ledger_status = 'Failed' or r.shown_status = 'CorrectedFailed') and x.status <> 'Failed'
+                          and o.shown_status <> 'CorrectedFailed' limit 1))
           into more from console.payment p where p.operation_id = id;
     elsif r.kind = 'dispute' then
         select jsonb_build_object('dispute', to_jsonb(d)) into more from console.dispute d where d.dispute_id = id;
     end if;
     return to_jsonb(r) || more || jsonb_build_object(
+        'revision', console.revision(id),
         'outcome_source', case when r.kind = 'transfer' then 'engine' else tekil.outcome_source(id) end,
         'open_kind', (select k.kind from tekil.idempotency_record k where r.status = 'Unknown' and k.operation_id = tekil.open_step(id)),
         'evidence', case when r.kind in ('payment', 'refund', 'withdrawal') then console.outcome_evidence(id) end,
