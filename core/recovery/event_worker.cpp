@@ -112,7 +112,12 @@ void EventWorker::plan(Event& event, const db::Rows& subject, int row) const
     if (outcome.stage) // the stored body has only its mask
         outcome.stage->method = providers::TextFields::fromJson(openToken(event.savedMethod, m_key).value_or(""));
 
-    if (const auto object = parseJson(event.body); object && subject.boolean(row, IsTranslated)) {
+    const auto object = parseJson(event.body);
+    if (object && outcome.code == "unreadable_answer" && object->textOf("status") == "canceled") {
+        outcome.proof = providers::Proof::Lapsed; // see tekil.judge_report
+        outcome.code.reset();
+    }
+    if (object && subject.boolean(row, IsTranslated)) {
         db::Arguments item;
         item.set("payment", event.paymentId).set("reference", object->textOf("providerReference")).set("is_late", true);
         for (const std::string& alias : providers::aliasesOf(*object))

@@ -28,8 +28,9 @@ begin
         movements := array(select tekil.refund_movements(c));
     elsif c.kind <> 'unexpected_refund' then
         movements := array(select tekil.charge_movements(c, paid));
-    -- The refund of a Failed payment only cancels its late capture, unless that was booked.
-    elsif paid.status is distinct from 'Failed' or exists (select from tekil.case_booking b where b.operation_id = c.operation_id) then
+    -- The refund of a Failed payment only cancels its late capture, unless that was booked or there is none.
+    elsif paid.status is distinct from 'Failed' or exists (select from tekil.case_booking b where b.operation_id = c.operation_id)
+          or not exists (select from tekil.case_report r where r.kind = 'late_capture' and r.subject = c.operation_id) then
         movements := array(select tekil.panel_refund_movements(c));
     end if;
     for m in select distinct on (x.movement, x.currency) * from unnest(movements) x

@@ -1,19 +1,20 @@
--- needs: corrections/moved_minor bookings/is_denial bookings/case_report bookings/resolved_excess settlement/files/told_elsewhere disputes/chargeback_movements
+-- needs: bookings/is_duplicate corrections/moved_minor bookings/is_denial bookings/case_report bookings/resolved_excess settlement/files/told_elsewhere disputes/chargeback_movements
 -- The provider's movements behind a case about a charge, a fee or a chargeback. See tekil.case_movements.
 create or replace function tekil.charge_movements(c tekil.reconciliation_case, paid tekil.payment) returns setof tekil.movement
     language plpgsql stable
     set search_path = pg_catalog
 as $$
 declare
-    latest constant tekil.case_report := (select r from tekil.case_report r where r.case_id = c.case_id order by r.at desc limit 1);
+    latest constant tekil.case_report := (select r from tekil.case_report r where r.case_id = c.case_id and not tekil.is_duplicate(c.subject, r.reference)
+                                           order by r.at desc limit 1);
     -- Earlier releases opened cases of the steps' own kinds.
     is_declined constant boolean := tekil.is_denial(latest.facts) and case c.kind when 'late_decline' then true
         when 'capture_contradicted' then paid.status = 'Completed' when 'cancellation_contradicted' then latest.facts ->> 'proof' = 'canceled' else false end;
     -- What was posted as the charge before any revision; null if nothing was.
-    posted constant bigint := case paid.status when 'Completed' then coalesce(paid.captured_minor, paid.amount_minor) else (
-        select nullif(sum(b.amount_minor), 0) from tekil.case_booking b
-         where b.operation_id = paid.operation_id and b.movement = 'late_capture ' || c.subject and b.currency = paid.currency) end;
-    is_executed constant boolean := c.kind in ('amount_mismatch', 'capture_mismatch', 'late_decline') and not is_declined;
+    posted constant bigint := case paid.status when 'Completed' then coalesce(paid.captured_minor, paid.amount_minor)
+                                   else tekil.late_charge_minor(paid.operation_id) end;
+    is_executed constant boolean := c.kind in ('amount_mismatch', 'capture_mismatch', 'late_decline') and not is_declined
+        and (c.kind <> 'late_decline' or latest.case_id is not null);
 begin
     return query
     with report as (select * from tekil.case_report r where r.case_id = c.case_id),
@@ -63,6 +64,11 @@ begin
                        where b.operation_id = c.subject and b.movement = 'decline ' || c.subject) - tekil.moved_minor(c.subject) end::bigint,
            paid.currency, null, null, null
      where (is_declined or is_executed) and posted is not null
+    union all
+    -- The provider has withdrawn a duplicate that was booked.
+    select 'declined duplicate ' || d.reference, 'adjustment', -coalesce(d.amount_minor, paid.amount_minor), d.currency, null, null, null
+      from report r join tekil.case_report d on d.kind = 'duplicate_charge' and d.subject = c.subject and d.reference = r.reference
+     where c.kind = 'late_decline' and tekil.is_duplicate(c.subject, r.reference) and exists (select from tekil.case_booking b where b.case_id = d.case_id)
     union all
     -- A response and a line are the same charge if either lacks a reference.
     select c.kind || ' ' || c.subject, 'adjustment', sum(coalesce(r.amount_minor, paid.amount_minor))::bigint, r.currency, null, null, null

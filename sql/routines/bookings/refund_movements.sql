@@ -1,4 +1,4 @@
--- needs: bookings/case_report
+-- needs: bookings/is_denial bookings/case_report
 -- The provider's movements behind a case about one of Tekil's own refunds. See tekil.case_movements.
 create or replace function tekil.refund_movements(c tekil.reconciliation_case) returns setof tekil.movement
     language plpgsql stable
@@ -8,7 +8,7 @@ begin
     return query
     with report as (
         select r.*, coalesce(c.kind = 'missing_refund' or r.facts ->> 'kind' = 'refund_reversal'
-                             or r.facts ->> 'proof' in ('declined', 'refused'), false) as is_failure
+                             or tekil.is_denial(r.facts), false) as is_failure
           from tekil.case_report r where r.case_id = c.case_id),
     named as (
         -- The nth reversal line that names no refund means the nth refund of its amount, those known to have failed first.
@@ -31,6 +31,12 @@ begin
                                 coalesce(sum(x.amount_minor) filter (where x.reversed_at is not null), 0)::bigint as reversed_minor
                            from tekil.case_booking b join tekil.refund x using (refund_id)
                           where b.operation_id = c.operation_id and b.movement = 'late refund ' || f.refund_id) late
+     -- Under another reference than the first, it was paid once more.
+     cross join lateral (select not r.is_failure and c.kind = 'refund_contradicted' and (f.status = 'Completed' and f.reversed_at is null
+                                or r.line_id is null and (r.reference <> (
+                                   select o.reference from tekil.case_report o
+                                    where o.kind = c.kind and o.subject = c.subject and o.refund_id = f.refund_id and o.line_id is null
+                                      and not tekil.is_denial(o.facts) order by o.at limit 1)) is true) as is_second) s
      cross join lateral (
            select 'failure of ' || f.refund_id, 'refund_failure', f.amount_minor, f.currency, f.refund_id
             where r.is_failure and w.fails_whole
@@ -43,13 +49,14 @@ begin
            union all
            select 'late refund ' || f.refund_id, case when r.is_failure or late.is_live then 'adjustment' else 'reversal' end,
                   case when r.is_failure then -late.booked_minor else -r.amount_minor - late.reversed_minor end, r.currency, null
-            where f.status = 'Failed' or f.reversed_at is not null
+            where (f.status = 'Failed' or f.reversed_at is not null) and not s.is_second
            union all
            select 'failure of ' || b.refund_id, 'refund_failure', -b.amount_minor, b.currency, b.refund_id from tekil.case_booking b
             where r.is_failure and b.operation_id = c.operation_id and b.movement = 'late refund ' || f.refund_id and b.kind = 'reversal'
            union all
-           select 'second ' || r.truth, 'reversal', -r.amount_minor, r.currency, null
-            where not r.is_failure and c.kind = 'refund_contradicted' and f.status = 'Completed' and f.reversed_at is null
+           select 'second ' || case when r.line_id is null and r.reference is not null then concat_ws(' ', 'refund', f.refund_id, r.reference) else r.truth end,
+                  'reversal', -r.amount_minor, r.currency, null
+            where s.is_second
            union all
            select 'amount ' || f.refund_id, 'adjustment', sum(d.amount_minor)::bigint, d.currency, null
              from (values (f.amount_minor, f.currency), (-r.amount_minor, r.currency)) d (amount_minor, currency)

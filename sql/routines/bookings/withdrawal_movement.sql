@@ -1,4 +1,4 @@
--- needs: bookings/case_report settlement/withdrawals/withdrawal_report withdrawals/withdrawn_minor
+-- needs: reports/known_state bookings/case_report settlement/withdrawals/withdrawal_report withdrawals/withdrawn_minor
 -- What the ledger lacks of the provider's movements for a case's withdrawal: negative if the provider has paid more. Settlement lines
 -- count before responses and events, except a later decline.
 -- No row if the withdrawal must be resolved first, or the report is in another currency.
@@ -8,7 +8,9 @@ create or replace function tekil.withdrawal_movement(c tekil.reconciliation_case
 as $$
     with fact as (
         select r.at, r.reference, r.amount_minor, r.currency, r.case_id = c.case_id as is_own,
-               case when r.facts ? 'lineId' then 'line' when r.facts ->> 'proof' in ('declined', 'refused', 'unlisted') then 'denial'
+               -- Operators may have resolved it without a reference.
+               r.reference <> (tekil.known_state(c.subject)).reference as is_other,
+               case when r.facts ? 'lineId' then 'line' when r.facts ->> 'proof' in ('declined', 'refused', 'lapsed', 'unlisted') then 'denial'
                     when r.facts ->> 'answer' ~ '"status"\s*:\s*"returned"' then 'return' else 'payment' end as kind
           from tekil.case_report r where r.kind in ('withdrawal_mismatch', 'withdrawal_contradicted') and r.subject = c.subject),
     reported as (select distinct on (f.kind, f.reference) * from fact f order by f.kind, f.reference, f.is_own desc, f.at desc)
@@ -16,7 +18,7 @@ as $$
                - coalesce(case when e.denied_at is not null and w.returned_at is null and l.returns = 0 and not exists (
                                     select from tekil.withdrawal_line x join tekil.settlement_file f using (file_id)
                                      where x.withdrawal_id = w.withdrawal_id and f.consequences <> 'held' and (f.imported_at > e.denied_at or e.is_unlisted))
-                               then e.duplicate_minor end, l.paid_minor, e.paid_minor,
+                               then e.undenied_minor end, l.paid_minor, e.paid_minor,
                           case when w.status = 'Completed' or w.returned_at is not null
                                     or coalesce(e.returned_minor, l.returned_minor) is not null then w.amount_minor else 0 end)
                + coalesce(l.returned_minor, e.returned_minor, case when w.returned_at is not null then w.amount_minor else 0 end))::bigint,
@@ -25,12 +27,15 @@ as $$
      cross join lateral tekil.withdrawal_report(w, null) l
      cross join lateral (
          select max(r.at) filter (where r.kind = 'denial' and r.is_own) as denied_at, c.facts ->> 'proof' = 'unlisted' as is_unlisted,
-                coalesce(sum(r.amount_minor) filter (where r.kind = 'payment' and w.status = 'Completed' and r.reference <> w.provider_reference
-                    and r.reference not in (select d.reference from reported d where d.kind = 'denial' and d.reference is not null)), 0) as duplicate_minor,
+                coalesce(sum(r.amount_minor) filter (where r.kind = 'payment' and w.status = 'Completed' and r.is_other
+                    and r.reference not in (select d.reference from reported d where d.kind = 'denial' and d.reference is not null)), 0)
+                    -- Only a duplicate was declined.
+                    + case when w.status = 'Completed' and bool_and((r.is_other and r.reference in (select x.reference from reported x where x.kind = 'payment')) is true)
+                                filter (where r.kind = 'denial' and r.is_own) then w.amount_minor else 0 end as undenied_minor,
                 sum(r.amount_minor) filter (where r.kind = 'return') as returned_minor,
                 -- A report under another reference is a second payment.
                 sum(r.amount_minor) filter (where r.kind = 'payment')
-                    + case when w.status = 'Completed' and bool_and(r.reference <> w.provider_reference) filter (where r.kind = 'payment')
+                    + case when w.status = 'Completed' and bool_and(r.is_other) filter (where r.kind = 'payment')
                            then w.amount_minor else 0 end as paid_minor
            from reported r where r.currency = w.currency) e
      where w.withdrawal_id = c.subject and w.completed_at is not null and not exists (select from reported r where r.is_own and r.currency <> w.currency)

@@ -1,3 +1,4 @@
+-- needs: corrections/current_correction
 -- Stores an object's outcome if that differs from its latest correction, or else from its status. Returns whether it did.
 -- An outcome that moved nothing has the original amount.
 create or replace function tekil.add_correction(id uuid, status text, original_minor bigint, moved_minor bigint, currency text,
@@ -6,7 +7,7 @@ create or replace function tekil.add_correction(id uuid, status text, original_m
     set search_path = pg_catalog
 as $$
 declare
-    latest constant tekil.correction := (select c from tekil.correction c where c.object_id = id order by c.sequence desc limit 1);
+    latest constant tekil.correction := tekil.current_correction(id);
     outcome constant text := case when is_returned then 'Returned' when moved_minor > 0 then 'Completed' else 'Failed' end;
     minor constant bigint := case outcome when 'Completed' then moved_minor else original_minor end;
 begin

@@ -13,7 +13,7 @@ begin
     end if;
     if tekil.add_correction(id, case when w.returned_at is null then w.status else 'Returned' end, w.amount_minor, moved, w.currency, corrected_by,
                             w.returned_at is not null and moved < w.amount_minor) then
-        perform tekil.note_withdrawal(w, 'Corrected', jsonb_build_object('step', 'corrected', 'by', corrected_by), null, clock_timestamp()) where announces;
+        perform tekil.note_withdrawal(w, 'Corrected', null, null, clock_timestamp()) where announces;
     end if;
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: bookings/resolved_excess withdrawals/withdrawn_minor
+-- needs: corrections/late_charge_minor bookings/resolved_excess withdrawals/withdrawn_minor
 -- What the ledger says that the provider has moved for a payment, refund or withdrawal, with everything that operators have booked.
 -- Null if nothing was ever posted for it. A booking in another currency leaves the amount as it was.
 create or replace function tekil.moved_minor(id uuid) returns bigint
@@ -9,7 +9,8 @@ declare
     own record;
     booked bigint;
 begin
-    select id as payment_id, p.currency, case p.status when 'Completed' then coalesce(p.captured_minor, p.amount_minor) + tekil.resolved_excess(id) end as minor
+    select id as payment_id, p.currency, case p.status when 'Completed' then coalesce(p.captured_minor, p.amount_minor) + tekil.resolved_excess(id)
+                                               else tekil.late_charge_minor(id) end as minor
       into own from tekil.payment p where p.operation_id = id;
     if not found then
         select f.operation_id as payment_id, f.currency,
@@ -21,13 +22,8 @@ begin
     end if;
     select sum(case when f.reversed_at is not null then 0 when id = own.payment_id then b.amount_minor else -b.amount_minor end) into booked
       from tekil.case_booking b left join tekil.refund f on f.refund_id = b.refund_id
-     where b.operation_id = own.payment_id and b.movement in ('amount ' || id, 'decline ' || id, 'late_capture ' || id, 'late refund ' || id)
+     where b.operation_id = own.payment_id and b.movement in ('amount ' || id, 'decline ' || id, 'late refund ' || id)
        and not exists (select from tekil.case_booking o where o.operation_id = b.operation_id and o.movement = b.movement and o.currency <> own.currency);
-    -- A void has taken its only booking back.
-    if own.minor is null and booked = 0 and id = own.payment_id
-       and not exists (select from tekil.case_booking b where b.operation_id = id and b.movement = 'decline ' || id) then
-        return null;
-    end if;
     return coalesce(own.minor + booked, own.minor, booked);
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: bookings/case_report settlement/files/told_elsewhere
+-- needs: corrections/moved_minor corrections/credited_minor bookings/case_report settlement/files/told_elsewhere
 -- What the provider charged beside a payment: a second charge of a Completed one, or any charge of a Failed one.
 -- Statuses: due | refunding | refund_unknown | refunded | charged_back | closed (its case was closed without a refund).
 -- is_return_posted: the provider refunded it by itself, and that was posted. obstacle: the code why Tekil cannot refund it.
@@ -63,7 +63,10 @@ begin
                 when j.refund_status = 'Completed' or j.is_returned or 'return_charge' = any (j.actions)
                      or j.has_refund_line and not j.is_posted then 'refunded'
                 when j.is_charged_back then 'charged_back'
-                when 'close_case' = any (j.actions) or paid.status = 'Failed' and j.state <> 'open' and tekil.moved_minor(paid.operation_id) = 0 then 'closed'
+                when 'close_case' = any (j.actions) or paid.status = 'Failed' and j.state <> 'open' and (select count(*) from judged) = 1
+                     and tekil.moved_minor(paid.operation_id) <= tekil.credited_minor(paid) -- declined, or credited to its account
+                  or exists (select from tekil.case_booking b where b.operation_id = paid.operation_id and b.movement = 'declined duplicate ' || j.reference)
+                    then 'closed'
                 when j.state = 'open' or exists (select from tekil.case_booking b where b.operation_id = paid.operation_id
                                                     and b.movement like extra_kind || ' %') then 'due'
                 -- tekil.close_given_back resolved it by a refund line that names no payment.

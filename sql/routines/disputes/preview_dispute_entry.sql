@@ -20,7 +20,8 @@ begin
     look.currency := report.currency;
     look.facts := jsonb_build_object('status', paid.status, 'remainsMinor', coalesce(paid.captured_minor, paid.amount_minor));
     look.code := case when paid.operation_id is null then 'no_such_object'
-                      when paid.status <> 'Completed' or (select v.kind from tekil.provider v where v.provider_id = paid.provider_id) = 'internal'
+                      when paid.status <> 'Completed' and (paid.status = 'Failed' and evidence -> 'dispute' ? 'disputeId') is not true
+          or (select v.kind from tekil.provider v where v.provider_id = paid.provider_id) = 'internal'
                            then 'object_state'
                       when report.status is null then 'evidence_invalid'
                       when report.amount_minor <= 0 or abs(report.fee_minor) > greatest(report.amount_minor, 1000000) then 'amount_invalid'

@@ -28,7 +28,8 @@ begin
     select * into newest from tekil.settlement_line l where l.line_id = any (lines)
      order by (l.amount_minor < 0) <> (wanted = 'chargeback'), l.line_id desc limit 1;
     perform tekil.open_subject_cases(array[wanted], array[paid.operation_id], array[paid.operation_id], array[newest.line_id],
-                array[unbooked || ' from lines ' || lines::text || ' and ' || count(*) || ' disputes'],
+                array[unbooked || ' from lines ' || lines::text || ' and ' || count(*) || ' disputes' || coalesce(', report ' || (
+            select max(r.report_id) from tekil.dispute_report r where r.operation_id = paid.operation_id and jsonb_array_length(r.movements) > 2), '')],
                 array[jsonb_strip_nulls(jsonb_build_object('fileId', newest.file_id, 'physicalLine', newest.physical_line,
                     'file', (select f.name from tekil.settlement_file f where f.file_id = newest.file_id), 'lineId', newest.line_id,
                     'kind', coalesce(newest.kind, 'chargeback'), 'providerReference', coalesce(newest.provider_ref, max(d.reference)),

@@ -26,7 +26,9 @@ begin
     end if;
     judged.report := case
         when outcome in ('declined', 'refused') then 'declined'
-        when outcome = 'lapsed' then case when answer ~ '"status"\s*:\s*"canceled"' then 'canceled' else 'expired' end
+        -- Only holds and pages end this way, so it cannot end anything else. It does contradict money that has moved.
+        when outcome = 'lapsed' and known.kind <> 'staged' then case when known.state in ('Completed', 'PaidLate') then 'declined' end
+        when outcome = 'lapsed' then case when answer ~ '"status"\s*:\s*"canceled"' or reference = known.reference then outcome else 'other_lapsed' end
         when outcome in ('not_found', 'awaiting', 'returned', 'refunded') then outcome
         when outcome = 'authorized' then case when staged.authorized_until is null then outcome when is_other then 'other_hold'
             when tekil.provider_deadline(detail ->> 'until', null) > staged.authorized_until + interval '1 minute' then 'extended' else outcome end

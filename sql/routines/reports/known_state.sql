@@ -31,6 +31,10 @@ begin
     elsif kind = 'withdrawal' and is_reversed then
         state := 'Returned';
     elsif state in ('Completed', 'Failed', 'Released') and kind not in ('capture', 'cancellation') then
+        if reference is null and state = 'Completed' then -- operators resolved it, so the first report since names it
+            reference := (select r.reference from tekil.judged_report r
+                           where r.owner_id = known_state.owner_id and r.object_id = id and r.report = 'executed' and r.reference is not null order by r.at limit 1);
+        end if;
         moved := tekil.moved_minor(id);
         expected_minor := case when moved > 0 then moved else expected_minor end;
         state := case when moved is null then state when moved <= 0 then 'Reversed'

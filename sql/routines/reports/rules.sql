@@ -31,20 +31,20 @@ Released          stale    repeat               late_capture  late_capture     l
 Reversed          stale    repeat               late_decline  late_decline     duplicate_charge  repeat                unexpected_refund
 PaidLate          stale    stale                repeat        amount_mismatch  late_capture      late_decline          unexpected_refund
 
-staged            awaiting  authorized          extended            other_hold          expired  canceled
-Processing        apply     apply               apply               apply               apply    apply
-Unknown           apply     apply               apply               apply               apply    apply
-Pending           apply     apply               apply               apply               apply    apply
-AwaitingCustomer  repeat    apply               apply               apply               apply    apply
-Authorized        stale     repeat              apply               late_authorization  apply    apply
-Capturing         stale     repeat              apply               late_authorization  apply    capture_contradicted
-Canceling         stale     apply               apply               late_authorization  apply    apply
-Mismatched        stale     stale               stale               late_authorization  stale    amount_mismatch
-Completed         stale     stale               stale               late_authorization  stale    late_decline
-Failed            stale     late_authorization  late_authorization  late_authorization  repeat   repeat
-Released          stale     stale               stale               late_authorization  repeat   repeat
-Reversed          stale     stale               stale               late_authorization  repeat   repeat
-PaidLate          stale     stale               stale               late_authorization  stale    late_decline
+staged            awaiting  authorized          extended            other_hold          other_lapsed  lapsed
+Processing        apply     apply               apply               apply               apply         apply
+Unknown           apply     apply               apply               apply               apply         apply
+Pending           apply     apply               apply               apply               apply         apply
+AwaitingCustomer  repeat    apply               apply               apply               apply         apply
+Authorized        stale     repeat              apply               late_authorization  apply         apply
+Capturing         stale     repeat              apply               late_authorization  apply         capture_contradicted
+Canceling         stale     apply               apply               late_authorization  apply         apply
+Mismatched        stale     stale               stale               late_authorization  stale         amount_mismatch
+Completed         stale     stale               stale               late_authorization  stale         late_decline
+Failed            stale     late_authorization  late_authorization  late_authorization  repeat        repeat
+Released          stale     stale               stale               late_authorization  repeat        repeat
+Reversed          stale     stale               stale               late_authorization  repeat        repeat
+PaidLate          stale     stale               stale               late_authorization  stale         late_decline
 
 capture     pending  not_found            executed  other_amount  other_reference  declined
 Processing  apply    apply                apply     *_mismatch    apply            apply

@@ -4,7 +4,7 @@ create or replace function tekil.hold_has_ended(id uuid) returns boolean
     set search_path = pg_catalog
 as $$
 begin
-    return exists (select from tekil.judged_report r where r.owner_id = id and r.state = 'Capturing' and r.report in ('declined', 'expired', 'canceled'));
+    return exists (select from tekil.judged_report r where r.owner_id = id and r.state = 'Capturing' and r.report in ('declined', 'lapsed', 'other_lapsed'));
 end
 $$;
 revoke all on function tekil.hold_has_ended from public;

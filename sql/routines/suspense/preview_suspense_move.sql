@@ -42,7 +42,11 @@ begin
                      row (null, 'entry', case when moved > 0 then 2 else 1 end, target, moved, c.currency, null, '{"purpose":"loss"}')];
     look.effect := tekil.effect_json(entries) || jsonb_build_object('caseKind', c.kind, 'before', jsonb_build_object('case', 'open'),
         'after', jsonb_build_object('case', case look.amount_minor when c.at_risk_minor then 'resolved' else 'open' end));
-    look.warnings := tekil.debt_warning(entries) || case when 'due' = any (refunds) then '["refund_stays_due"]' else '[]' end::jsonb;
+    look.warnings := tekil.debt_warning(entries) || case
+        when refunds = '{due}' and look.amount_minor = c.at_risk_minor and exists (
+             select from tekil.payment p where p.operation_id = c.operation_id and p.status = 'Failed' and p.collection_account_id = target)
+            then '["completes_payment"]'
+        when 'due' = any (refunds) then '["refund_stays_due"]' else '[]' end::jsonb;
     return look;
 end
 $$;

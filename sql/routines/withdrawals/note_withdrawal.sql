@@ -1,5 +1,5 @@
 -- needs: corrections/with_correction withdrawals/withdrawal_change operations/record_changes
--- Adds a step to a withdrawal's history and, if `message` names one, sends that message. The caller holds the withdrawal's row.
+-- Adds `facts` to a withdrawal's history, and sends `message`; either may be null. The caller holds the withdrawal's row.
 create or replace function tekil.note_withdrawal(w tekil.withdrawal, message text, facts jsonb, instance uuid, moment timestamptz) returns void
     language plpgsql
     set search_path = pg_catalog
