@@ -1405,6 +1405,7 @@ CREATE TABLE merchant (
     approve_above numeric(24,4),
     -- The most that leaves without approval in 24 hours, in each currency. Null: approve_above.
     daily_limit numeric(24,4),
+    api_version smallint NOT NULL DEFAULT 2,
     CONSTRAINT merchant_pkey PRIMARY KEY (merchant_id),
     CONSTRAINT merchant_api_key_hash_key UNIQUE (api_key_hash),
     CONSTRAINT merchant_name_key UNIQUE (name),
@@ -1412,6 +1413,7 @@ CREATE TABLE merchant (
     CONSTRAINT merchant_default_provider_id_fkey FOREIGN KEY (default_provider_id) REFERENCES provider(provider_id),
     CONSTRAINT merchant_amount_limit_check CHECK (amount_limit > 0::numeric),
     CONSTRAINT merchant_api_key_hash_check CHECK (length(api_key_hash) = 32),
+    CONSTRAINT merchant_api_version CHECK (api_version = ANY (ARRAY[1, 2])) NOT VALID,
     CONSTRAINT merchant_approve_above CHECK (approve_above >= 0::numeric),
     CONSTRAINT merchant_daily_limit CHECK (daily_limit >= 0::numeric),
     CONSTRAINT merchant_key_retention_check CHECK (key_retention >= '24:00:00'::interval AND key_retention <= '72:00:00'::interval),
@@ -1674,6 +1676,7 @@ CREATE TABLE outbox_message (
 ) WITH (fillfactor=100, autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=50000, vacuum_truncate=false);
 CREATE INDEX outbox_message_due ON outbox_message USING btree (next_at) WHERE state = 'pending'::text;
 CREATE INDEX outbox_message_parked ON outbox_message USING btree (next_at) WHERE state = 'parked'::text;
+CREATE TRIGGER api_version BEFORE INSERT ON outbox_message FOR EACH ROW WHEN (new.body IS NOT NULL) EXECUTE FUNCTION admit_event();
 CREATE TRIGGER count_deleted AFTER DELETE ON outbox_message REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION count_outbox_backlog();
 CREATE TRIGGER count_inserted AFTER INSERT ON outbox_message REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION count_outbox_backlog();
 CREATE TRIGGER count_truncated AFTER TRUNCATE ON outbox_message FOR EACH STATEMENT EXECUTE FUNCTION count_outbox_backlog();
@@ -2124,6 +2127,7 @@ CREATE TABLE provider_event (
 CREATE INDEX provider_event_ended ON provider_event USING btree (ended_at) WHERE ended_at IS NOT NULL;
 CREATE INDEX provider_event_subject ON provider_event USING btree (subject_id) WHERE ended_at IS NULL;
 CREATE INDEX provider_event_waiting ON provider_event USING btree (next_at) WHERE state = 'waiting'::text;
+CREATE TRIGGER failing AFTER UPDATE ON provider_event FOR EACH ROW WHEN (new.tries > 3) EXECUTE FUNCTION follow_failing_event();
 
 -- The adapters of core/providers, for setup and the console. An engine adds the kinds that are missing when it starts.
 CREATE TABLE provider_kind (
@@ -2161,6 +2165,7 @@ CREATE TABLE provider_report (
     code text NOT NULL,
     reference text,
     at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+    pending_reason text,
     CONSTRAINT provider_report_pkey PRIMARY KEY (operation_id, code),
     CONSTRAINT provider_report_code_check CHECK (code = ANY (ARRAY['pending'::text, 'amount_mismatch'::text, 'posting_failed'::text]))
 );

@@ -365,6 +365,10 @@
         <source>dispute won</source>
         <translation>kazanılan itiraz</translation>
     </message>
+    <message>
+        <source>held until its case ends</source>
+        <translation>vakası bitene kadar bloke</translation>
+    </message>
 </context>
 <context>
     <name>ActWords</name>
@@ -2241,6 +2245,18 @@
         <source>This charge may belong to a payment. Accept or reject the suggested match first.</source>
         <translation>Bu tahsilat bir ödemeye ait olabilir. Önce eşleştirme önerisini kabul edin veya reddedin.</translation>
     </message>
+    <message>
+        <source>The provider has already taken back money of this payment. Confirm that this is a separate movement.</source>
+        <translation>Sağlayıcı bu ödemeden daha önce para geri aldı. Bunun ayrı bir hareket olduğunu doğrulayın.</translation>
+    </message>
+    <message>
+        <source>Its invoice or reference has been used again since, so it may now be paid twice.</source>
+        <translation>Faturası veya referansı sonradan yeniden kullanıldı; iki kez ödenmiş olabilir.</translation>
+    </message>
+    <message>
+        <source>The payment is corrected to Completed, and its charge can no longer be refunded here.</source>
+        <translation>Ödeme Tamamlandı olarak düzeltilir ve tahsilatı artık buradan iade edilemez.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -3471,14 +3487,6 @@
         <translation>Tamamlanan ödemede ret</translation>
     </message>
     <message>
-        <source>The provider declined a payment that completed in Tekil.</source>
-        <translation>Sağlayıcı, Tekil&apos;de tamamlanmış görünen bir ödemeyi reddetti.</translation>
-    </message>
-    <message>
-        <source>Confirm with the provider. If it was not charged, post the difference.</source>
-        <translation>Sağlayıcıdan teyit alın. Tahsil edilmediyse farkı muhasebeleştirin.</translation>
-    </message>
-    <message>
         <source>Posting failed</source>
         <translation>Muhasebeleşmedi</translation>
     </message>
@@ -3767,14 +3775,6 @@
         <translation>Kazanılan itiraz kaybedildi</translation>
     </message>
     <message>
-        <source>The provider reported a dispute as won, and later as lost. The win is still posted.</source>
-        <translation>Sağlayıcı bir itirazı önce kazanıldı, sonra kaybedildi olarak bildirdi. Defterde hâlâ kazanılmış görünüyor.</translation>
-    </message>
-    <message>
-        <source>Ask the provider which is right. A chargeback in its next report is posted as usual. Then close the case.</source>
-        <translation>Hangisinin doğru olduğunu sağlayıcıya sorun. Sonraki raporundaki ters ibraz her zamanki gibi muhasebeleşir. Ardından vakayı kapatın.</translation>
-    </message>
-    <message>
         <source>Failed by a voided file</source>
         <translation>İptal edilen dosyayla başarısız</translation>
     </message>
@@ -3929,6 +3929,30 @@
     <message>
         <source>Find out who requested it at the provider. If the money moved, post the difference.</source>
         <translation>Sağlayıcıda kimin istediğini öğrenin. Para hareketi olduysa farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>canceled</source>
+        <translation>iptal edildi</translation>
+    </message>
+    <message>
+        <source>dismissed as wrong</source>
+        <translation>hatalı olduğu için yok sayıldı</translation>
+    </message>
+    <message>
+        <source>The provider has declined a completed payment, or has taken such a decline back.</source>
+        <translation>Sağlayıcı tamamlanmış bir ödemeyi reddetti veya böyle bir reddi geri aldı.</translation>
+    </message>
+    <message>
+        <source>Confirm with the provider, then post the difference. That corrects the payment and its invoice.</source>
+        <translation>Sağlayıcıyla teyit edin, ardından farkı muhasebeleştirin. Bu, ödemeyi ve faturasını düzeltir.</translation>
+    </message>
+    <message>
+        <source>The provider reported a dispute as won, and later as lost or open again. The win is still posted.</source>
+        <translation>Sağlayıcı bir itirazı önce kazanıldı, sonra kaybedildi veya yeniden açıldı olarak bildirdi. Kazanım kaydı hâlâ duruyor.</translation>
+    </message>
+    <message>
+        <source>Ask the provider which is right. If it took the money again, post the difference. Otherwise close the case.</source>
+        <translation>Hangisinin doğru olduğunu sağlayıcıya sorun. Parayı yeniden aldıysa farkı muhasebeleştirin. Aksi halde vakayı kapatın.</translation>
     </message>
 </context>
 <context>
@@ -7311,6 +7335,14 @@
         <source>Invoice %1</source>
         <translation>Fatura %1</translation>
     </message>
+    <message>
+        <source>Failed (corrected)</source>
+        <translation>Başarısız (düzeltildi)</translation>
+    </message>
+    <message>
+        <source>Paid (corrected)</source>
+        <translation>Ödendi (düzeltildi)</translation>
+    </message>
 </context>
 <context>
     <name>Overview</name>
@@ -8587,6 +8619,10 @@
     <message>
         <source>Other payment of this invoice: %1, %2</source>
         <translation>Bu faturanın diğer ödemesi: %1, %2</translation>
+    </message>
+    <message>
+        <source>First outcome</source>
+        <translation>İlk sonuç</translation>
     </message>
 </context>
 <context>
@@ -10820,6 +10856,101 @@
     <message>
         <source>Invoice or reference</source>
         <translation>Fatura veya referans</translation>
+    </message>
+</context>
+<context>
+    <name>RevisionText</name>
+    <message>
+        <source>Corrected on %1 after a later report from the provider: %2, %3.</source>
+        <translation>Sağlayıcının sonraki bildirimi üzerine %1 tarihinde düzeltildi: %2, %3.</translation>
+    </message>
+    <message>
+        <source>%1 is in doubt, and is held on account %2 until the case ends.</source>
+        <translation>%1 şüpheli ve vaka bitene kadar %2 numaralı hesapta bloke.</translation>
+    </message>
+    <message>
+        <source>%1 is in doubt. %2 is held on account %3, and later credits are held too.</source>
+        <translation>%1 şüpheli. %3 numaralı hesapta %2 bloke; sonraki girişler de bloke edilir.</translation>
+    </message>
+    <message>
+        <source>it was paid</source>
+        <translation>ödendi</translation>
+    </message>
+    <message>
+        <source>another amount</source>
+        <translation>farklı bir tutar</translation>
+    </message>
+    <message>
+        <source>it was paid under another reference</source>
+        <translation>başka bir referansla ödendi</translation>
+    </message>
+    <message>
+        <source>it was declined</source>
+        <translation>reddedildi</translation>
+    </message>
+    <message>
+        <source>it was canceled</source>
+        <translation>iptal edildi</translation>
+    </message>
+    <message>
+        <source>a refund that Tekil did not request</source>
+        <translation>Tekil’in istemediği bir iade</translation>
+    </message>
+    <message>
+        <source>it was not found</source>
+        <translation>bulunamadı</translation>
+    </message>
+    <message>
+        <source>an authorization</source>
+        <translation>bir provizyon</translation>
+    </message>
+    <message>
+        <source>a second authorization</source>
+        <translation>ikinci bir provizyon</translation>
+    </message>
+    <message>
+        <source>the dispute is lost</source>
+        <translation>itiraz kaybedildi</translation>
+    </message>
+    <message>
+        <source>a second chargeback</source>
+        <translation>ikinci bir ters ibraz</translation>
+    </message>
+    <message>
+        <source>An outdated report from %1 changed nothing</source>
+        <translation>%1 eski bir durum bildirdi; hiçbir şey değişmedi</translation>
+    </message>
+    <message>
+        <source>%1 confirms the record: %2</source>
+        <translation>%1 kaydı doğruluyor: %2</translation>
+    </message>
+    <message>
+        <source>%1 contradicts the record: %2</source>
+        <translation>%1 kayıtla çelişiyor: %2</translation>
+    </message>
+    <message>
+        <source>Outcome corrected: %1</source>
+        <translation>Sonuç düzeltildi: %1</translation>
+    </message>
+    <message>
+        <source>Not sent, because the account owes money</source>
+        <translation>Hesabın borcu olduğu için gönderilmedi</translation>
+    </message>
+    <message>
+        <source>Not sent, because a case holds the account&apos;s money</source>
+        <translation>Bir vaka hesaptaki parayı bloke ettiği için gönderilmedi</translation>
+    </message>
+    <message>
+        <source>Not sent, because the merchant may no longer send it</source>
+        <translation>İşyerinin artık gönderme izni olmadığı için gönderilmedi</translation>
+    </message>
+    <message>
+        <source>Not sent, because its reference was paid after all</source>
+        <translation>Referansının ödendiği anlaşıldığı için gönderilmedi</translation>
+    </message>
+    <message>
+        <source>Not sent, because the payment has too little left to refund</source>
+        <translation>Ödemede iade edilebilecek yeterli tutar kalmadığı için gönderilmedi</translation>
     </message>
 </context>
 <context>

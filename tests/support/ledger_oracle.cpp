@@ -291,8 +291,9 @@ void Bookkeeper::judgePayments()
             expect(held == "Active" || payment.isByToken, name + " has a reservation that is " + held);
         }
         expect(payment.status == "Completed" || m_entriesOf[id].empty(), name + " has entries");
-        // Another payment may have taken the invoice before this one was corrected to Completed.
-        expect(corrected[id] == "Completed" ? holder != holders.end()
+        // A payment that is corrected to Completed may share its invoice with a later one.
+        const bool isShared = holder != holders.end() && corrected[holder->second] == "Completed";
+expect(corrected[id] == "Completed" || isShared ? holder != holders.end()
                                             : holds == (payment.status != "Failed" && corrected[id] != "Failed"),
                name + (holds ? " still holds its invoice" : " does not hold its invoice"));
     }

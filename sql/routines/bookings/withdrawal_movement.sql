@@ -1,6 +1,6 @@
 -- needs: reports/known_state bookings/case_report settlement/withdrawals/withdrawal_report withdrawals/withdrawn_minor
 -- What the ledger lacks of the provider's movements for a case's withdrawal: negative if the provider has paid more. Settlement lines
--- count before responses and events, except a later decline.
+-- count before responses and events, except a later decline or a further payment.
 -- No row if the withdrawal must be resolved first, or the report is in another currency.
 create or replace function tekil.withdrawal_movement(c tekil.reconciliation_case) returns setof tekil.movement
     language sql stable
@@ -18,7 +18,7 @@ as $$
                - coalesce(case when e.denied_at is not null and w.returned_at is null and l.returns = 0 and not exists (
                                     select from tekil.withdrawal_line x join tekil.settlement_file f using (file_id)
                                      where x.withdrawal_id = w.withdrawal_id and f.consequences <> 'held' and (f.imported_at > e.denied_at or e.is_unlisted))
-                               then e.undenied_minor end, l.paid_minor, e.paid_minor,
+                               then e.undenied_minor end, case when e.payments <= l.payments then l.paid_minor end, e.paid_minor, l.paid_minor,
                           case when w.status = 'Completed' or w.returned_at is not null
                                     or coalesce(e.returned_minor, l.returned_minor) is not null then w.amount_minor else 0 end)
                + coalesce(l.returned_minor, e.returned_minor, case when w.returned_at is not null then w.amount_minor else 0 end))::bigint,
@@ -33,6 +33,7 @@ as $$
                     + case when w.status = 'Completed' and bool_and((r.is_other and r.reference in (select x.reference from reported x where x.kind = 'payment')) is true)
                                 filter (where r.kind = 'denial' and r.is_own) then w.amount_minor else 0 end as undenied_minor,
                 sum(r.amount_minor) filter (where r.kind = 'return') as returned_minor,
+                count(*) filter (where r.kind = 'payment' and (r.is_other or w.status = 'Failed')) + (w.status = 'Completed')::int as payments,
                 -- A report under another reference is a second payment.
                 sum(r.amount_minor) filter (where r.kind = 'payment')
                     + case when w.status = 'Completed' and bool_and(r.is_other) filter (where r.kind = 'payment')

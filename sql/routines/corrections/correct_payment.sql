@@ -17,10 +17,16 @@ begin
     end if;
     if tekil.add_correction(id, paid.status, coalesce(paid.captured_minor, paid.amount_minor) + tekil.resolved_excess(id), moved, paid.currency, corrected_by) then
         if moved > 0 then
-            insert into tekil.business_identity values (paid.merchant_id, paid.invoice_id, paid.payment_type, id) on conflict do nothing;
+            insert into tekil.business_identity values (paid.merchant_id, paid.invoice_id, paid.payment_type, id)
+            on conflict on constraint business_identity_pkey do update set operation_id = id; -- a later payment's failure must not free it
         else
             delete from tekil.business_identity b where b.merchant_id = paid.merchant_id and b.invoice_id = paid.invoice_id collate "C"
                and b.payment_type = paid.payment_type collate "C" and b.operation_id = id;
+            insert into tekil.business_identity
+            select o.merchant_id, o.invoice_id, o.payment_type, o.operation_id from tekil.payment o
+             where (o.merchant_id, o.invoice_id, o.payment_type) = (paid.merchant_id, paid.invoice_id, paid.payment_type)
+               and coalesce((tekil.current_correction(o.operation_id)).outcome, o.status) <> 'Failed' order by o.completed_at limit 1
+            on conflict do nothing;
         end if;
         perform tekil.announce_payment(id, 'Corrected', clock_timestamp()) where announces;
     end if;

@@ -12,8 +12,8 @@ declare
     judged tekil.report_row;
     is_other boolean := reference <> known.reference;
 begin
-    if known.state in ('PaidLate', 'Reversed') and reference is not null and is_other is not false then
-        is_other := tekil.is_further_execution(known.owner_id, reference);
+    if reference is not null and (known.state = 'PaidLate' or known.state = 'Reversed' and is_other is not false) then
+        is_other := tekil.is_further_execution(known.owner_id, reference, known.state = 'Reversed');
     elsif is_other and known.kind = 'staged' then
         is_other := (select true from tekil.charge_alias a where a.operation_id = id and a.alias = judge_report.reference limit 1) is null;
     end if;
@@ -28,7 +28,8 @@ begin
         when outcome in ('declined', 'refused') then 'declined'
         -- Only holds and pages end this way, so it cannot end anything else. It does contradict money that has moved.
         when outcome = 'lapsed' and known.kind <> 'staged' then case when known.state in ('Completed', 'PaidLate') then 'declined' end
-        when outcome = 'lapsed' then case when answer ~ '"status"\s*:\s*"canceled"' or reference = known.reference then outcome else 'other_lapsed' end
+        when outcome = 'lapsed' then case when answer ~ '"status"\s*:\s*"canceled"' or reference = known.reference and staged.return_url is null
+                                          then outcome else 'other_lapsed' end
         when outcome in ('not_found', 'awaiting', 'returned', 'refunded') then outcome
         when outcome = 'authorized' then case when staged.authorized_until is null then outcome when is_other then 'other_hold'
             when tekil.provider_deadline(detail ->> 'until', null) > staged.authorized_until + interval '1 minute' then 'extended' else outcome end

@@ -1,4 +1,4 @@
--- needs: reports/judge_report reports/keep_report operations/decided_row stages/follow_provider stages/update_stage
+-- needs: reports/judge_report reports/keep_report operations/decided_row stages/follow_provider stages/refresh_stage
 -- Judges reports, keeps them as evidence, and returns what follows besides the end of their own operations: the steps that they end,
 -- the moves of staged payments, and the contradictions. The caller holds the records and the payments.
 create or replace function tekil.route_reports(reports tekil.finish_row[], answers text[], details text[], instance uuid, moment timestamptz,
@@ -44,7 +44,7 @@ begin
            or judged.report = 'other_amount' and judged.state in ('AwaitingCustomer', 'Authorized', 'Canceling') then
             followed := followed || r;
         elsif judged.verdict <> 'contradiction' then
-            perform tekil.update_stage(judged, details[r.arrival]::jsonb, moment);
+            perform tekil.refresh_stage(judged, details[r.arrival]::jsonb, moment);
         end if;
     end loop;
     moves := array(select tekil.follow_provider(followed, details, instance, moment) where cardinality(followed) > 0);

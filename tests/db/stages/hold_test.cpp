@@ -178,6 +178,38 @@ private Q_SLOTS:
         QCOMPARE(m_shop->spent(), "100/0"s);
     }
 
+    void aReportAboutTheHoldEndsItsLostCapture()
+    {
+        const auto hold = m_shop->hold();
+        const auto capture = m_shop->lose(m_shop->capture(hold, "{\"amount\":\"60.00\"}"));
+        m_shop->report(hold, {"captured", "HOLD", "60.00"});
+        QCOMPARE(m_shop->repeat(capture) + " " + m_shop->spent() + m_shop->books.cases(), "201 Completed 60/0"s);
+        m_shop->report(hold, {"captured", "HOLD"});
+        m_shop->report(hold, {"canceled", "HOLD"});
+        QCOMPARE(m_shop->books.cases(), "amount_mismatch, late_decline"s);
+    }
+
+    void aDeclinedHoldIsCanceledOnceNoCaptureIsOpen()
+    {
+        const auto idle = m_shop->hold(), busy = m_shop->hold();
+        const auto capture = m_shop->capture(busy);
+        for (const auto& hold : {idle, busy})
+            m_shop->report(hold, {"declined", "HOLD"});
+        QCOMPARE(m_shop->status(idle) + " " + m_shop->status(busy), "Canceled Processing"s);
+        m_shop->answer(capture, {"declined"});
+        QCOMPARE(m_shop->status(busy) + " " + m_shop->spent() + m_shop->books.cases(), "Canceled 0/0"s);
+    }
+
+    void aHoldIsExtendedButNeverShortened()
+    {
+        const std::string past = ",\"authorizedUntil\":\"2020-01-01T00:00:00Z\"";
+        const auto hold = m_shop->hold(past);
+        m_shop->report(hold, {"authorized", "HOLD", {}, ",\"authorizedUntil\":\"2999-01-01T00:00:00Z\""});
+        m_shop->report(hold, {"authorized", "HOLD", {}, past});
+        QCOMPARE(m_shop->of(hold, "overdue_at > now()") + " " + m_shop->messages(hold),
+                 "t payment.authorized payment.updated"s);
+    }
+
     void aHoldFollowsWhatHappenedAtTheProvider()
     {
         const auto captured = m_shop->hold(), released = m_shop->hold();

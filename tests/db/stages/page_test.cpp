@@ -48,6 +48,33 @@ private Q_SLOTS:
         QCOMPARE(m_shop->of(page, "concat(saved_method, return_url, customer_id)"), ""s);
     }
 
+    void aCardFromALaterReportIsKeptUntilAnErasure()
+    {
+        const auto page = m_shop->page(true);
+        m_shop->report(page, {"authorized"});
+        const auto capture = m_shop->answer(m_shop->capture(page), {"captured"});
+        const std::string first = m_shop->response.body;
+        m_shop->report(page, {"captured", "REF", {}, kCard});
+        QCOMPARE(m_shop->of(page, "saved_method is not null") + " " + m_shop->messages(page),
+                 "t payment.authorized payment.completed payment.updated"s);
+        m_shop->repeat(capture);
+        QCOMPARE(m_shop->response.body, first);
+        m_shop->books.sql("select tekil.erase_customer(merchant_id, 'C-1') from tekil.merchant");
+        m_shop->report(page, {"captured", "REF", {}, kCard});
+        QCOMPARE(m_shop->of(page, "saved_method"), ""s);
+    }
+
+    void aPageThatNobodyCanReachFails()
+    {
+        m_shop->books.sql("update tekil.provider set can_idempotent = false");
+        const auto page = m_shop->lose(m_shop->startPage());
+        QCOMPARE(m_shop->status(page), "Unknown"s);
+        m_shop->books.makeDue(page->id);
+        m_shop->books.end(page->id, m_shop->books.take(page->id),
+                          {.proof = "not_found", .reference = {}, .httpStatus = 404, .asked = true}, std::nullopt);
+        QCOMPARE(m_shop->status(page), "Failed"s);
+    }
+
     void aCustomerWithAnOpenPageCannotBeErased()
     {
         m_shop->page();

@@ -1,4 +1,4 @@
--- needs: cases/open_subject_cases settlement/withdrawals/voided_returns withdrawals/note_withdrawal withdrawals/post_withdrawn
+-- needs: corrections/correct_withdrawal cases/open_subject_cases settlement/withdrawals/voided_returns withdrawals/note_withdrawal withdrawals/post_withdrawn
 -- Takes back what a voided file did to withdrawals, before its lines are deleted. A return is posted back. A final state stays, with
 -- a case that closes when another file confirms it.
 create or replace function tekil.void_withdrawal_lines(plan tekil.void_plan, posted_by text, instance uuid) returns void
@@ -28,6 +28,7 @@ begin
         perform tekil.post_withdrawn(made, gen_random_uuid(), 'withdrawal', undone.amount_minor, posted_by) where undone.amount_minor > 0;
         perform tekil.note_withdrawal(made, case made.status when 'Completed' then 'Completed' end,
             jsonb_build_object('step', 'return_voided', 'by', posted_by), instance, clock_timestamp());
+        perform tekil.correct_withdrawal(made.withdrawal_id, posted_by);
     end loop;
 end
 $$;

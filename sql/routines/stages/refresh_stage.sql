@@ -1,6 +1,6 @@
 -- needs: reports/report_row payments/announce_payment stages/provider_deadline operations/key_response
 -- Takes from a report what changes no status: a hold's later deadline, or a saved card. The caller holds the payment.
-create or replace function tekil.update_stage(judged tekil.report_row, detail jsonb, moment timestamptz) returns void
+create or replace function tekil.refresh_stage(judged tekil.report_row, detail jsonb, moment timestamptz) returns void
     language plpgsql
     set search_path = pg_catalog
 as $$
@@ -9,10 +9,11 @@ declare
     until timestamptz;
 begin
     if detail ? 'method' and judged.state not in ('Failed', 'Released', 'Reversed', 'PaidLate')
-       and (select s.saves_method and s.saved_method is null from tekil.staged_payment s where s.payment_id = id) then
-        -- These responses were derived from the payment so far, and must keep their bytes.
+       and (select s.saves_method and s.saved_method is null and s.return_url <> '' -- erasure empties that
+              from tekil.staged_payment s where s.payment_id = id) then
+        -- These responses were derived from the payment so far, and must keep their bytes. A checkout's follows its payment.
         update tekil.idempotency_record r set response_body = tekil.staged_json(id)
-         where judged.state = 'Completed' and r.response_status is not null and r.response_body is null
+         where judged.state = 'Completed' and r.response_status <> 202 and r.response_body is null
            and r.operation_id = any (array(select s.operation_id from tekil.payment_step s where s.payment_id = id));
         update tekil.staged_payment s set saved_method = detail ->> 'method' where s.payment_id = id;
         perform tekil.announce_payment(id, 'Updated', moment) where judged.state = 'Completed';
@@ -25,5 +26,5 @@ begin
     end if;
 end
 $$;
-revoke all on function tekil.update_stage from public;
-grant execute on function tekil.update_stage to tekil_engine;
+revoke all on function tekil.refresh_stage from public;
+grant execute on function tekil.refresh_stage to tekil_engine;
