@@ -67,10 +67,10 @@ private Q_SLOTS:
 
     void moneyThatACaseHoldsIsShownAndPreventsErasure()
     {
-        m_shop->owner(
-            "alter table tekil.stored_reservation drop constraint if exists balance_reservation_holder_check; insert "
-            "into tekil.stored_reservation select gen_random_uuid(), "
-            + m_shop->wallet + ", 150, 'TRY', 'Active', now(), 'infinity', null, unnest('{case,case,refund}'::text[])");
+        m_shop->owner("insert "
+                      "into tekil.stored_reservation select gen_random_uuid(), "
+                      + m_shop->wallet
+                      + ", 150, 'TRY', 'Active', now(), 'infinity', null, unnest('{case,case,refund}'::text[])");
         QCOMPARE(m_shop->get("/accounts/" + m_shop->wallet).member("held"), "3.00"s);
         QCOMPARE(m_shop->owner(
                      "select problem ->> 'problem' from tekil.merchant, tekil.customer_erasure(merchant_id, 'C-1')"),
