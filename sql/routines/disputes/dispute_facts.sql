@@ -20,7 +20,7 @@ as $$
                     where f.kind = 'duplicate_charge' and f.subject = (paid).operation_id
                       and f.truth = tekil.charge_reference((paid).operation_id, r.charge_reference)
                       and f.truth is distinct from (paid).provider_reference)) as is_extra,
-               (array_agg(r.status order by r.entered_at desc, r.round_at desc nulls last,
+               (array_agg(r.status order by r.entered_at desc, r.round_at desc nulls last, coalesce(jsonb_array_length(r.movements), 0) desc,
                           array_position('{won,lost,open,inquiry_closed,inquiry}', r.status)))[1] as status,
                coalesce((array_agg(r.amount_minor order by r.amount_rank))[1], (paid).captured_minor, (paid).amount_minor) as amount_minor,
                (array_agg(r.currency order by r.amount_rank))[1] as currency,

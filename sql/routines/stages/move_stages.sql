@@ -32,7 +32,7 @@ begin
            set stage = m.becomes, status = case when m.ends then replace(m.becomes, 'Canceled', 'Failed') else p.status end,
                completed_at = case when m.ends then moment end, decline_code = m.decline_code, failure_code = m.failure_code,
                unknown_reason = m.reason, provider_reference = coalesce(m.reference, p.provider_reference), captured_minor = m.captured,
-               charged_back_minor = least(p.charged_back_minor, m.charged_minor), message_sequence = p.message_sequence + m.has_message::int,
+               charged_back_minor = least(p.charged_back_minor, m.captured), message_sequence = p.message_sequence + m.has_message::int,
                version = p.version + (m.becomes <> m.was)::int, updated_at = case m.becomes when m.was then p.updated_at else moment end
           from planned m
          where p.operation_id = m.payment_id and (m.becomes, m.reason, m.captured, coalesce(m.reference, p.provider_reference))
