@@ -59,8 +59,8 @@ function(tekil_tests need noun)
   if(need MATCHES "unit|ui" AND NOT TEKIL_SANITIZE)
     list(APPEND environment LC_ALL=tr_TR.UTF-8 TZ=Europe/Istanbul)
   endif()
-  # See support/database_reuse.h. The programs that are left out test the schema, or copy the whole server.
-  if(need MATCHES "db|ui" AND NOT noun MATCHES "^(db|schema|storage|jobs|engine)$")
+  # See support/database_reuse.h. The programs that are left out test the schema, copy the whole server, or keep their database.
+  if(need MATCHES "db|ui" AND NOT noun MATCHES "^(db|schema|storage|jobs|engine|simulation)$")
     list(APPEND environment TEKIL_TEST_REUSE=1)
   endif()
   if(need STREQUAL "ui")
@@ -119,11 +119,12 @@ target_link_libraries(tekild-next PRIVATE $<TARGET_PROPERTY:tekild,LINK_LIBRARIE
 tekil_tests(db schema tekil_db)
 add_custom_target(schema
   COMMAND ${CMAKE_COMMAND} -E env TEKIL_WRITE_SCHEMA=1 $<TARGET_FILE:test_db_schema> theSnapshotIsCurrent
-  COMMENT "Writing sql/schema.sql")
+  COMMENT "Writing sql/schema.sql and the tables of docs/provider-reports.md")
 tekil_tests(db jobs tekil_jobs)
 tekil_tests(db payments tekil_sandbox tekil_api tekil_ledger tekil_test_lab)
 tekil_tests(db stages tekil_recovery tekil_payments tekil_reconciliation tekil_ledger tekil_test_lab)
 tekil_tests(db outgoing tekil_recovery tekil_payments tekil_reconciliation tekil_people tekil_ledger tekil_test_lab)
+tekil_tests(db simulation tekil_recovery tekil_payments tekil_reconciliation tekil_people tekil_ledger tekil_test_lab)
 tekil_tests(db storage tekil_setup tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db ledger tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db people tekil_people tekil_notifications tekil_secrets tekil_payments tekil_ledger tekil_test_lab)
