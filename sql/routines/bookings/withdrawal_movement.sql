@@ -12,7 +12,9 @@ as $$
                r.reference <> (tekil.known_state(c.subject)).reference as is_other,
                case when r.facts ? 'lineId' then 'line' when r.facts ->> 'proof' in ('declined', 'refused', 'lapsed', 'unlisted') then 'denial'
                     when r.facts ->> 'answer' ~ '"status"\s*:\s*"returned"' then 'return' else 'payment' end as kind
-          from tekil.case_report r where r.kind in ('withdrawal_mismatch', 'withdrawal_contradicted') and r.subject = c.subject),
+          from tekil.case_report r where r.kind in ('withdrawal_mismatch', 'withdrawal_contradicted') and r.subject = c.subject
+           -- The reports of another open case are not confirmed yet.
+           and (r.case_id = c.case_id or (select o.state from tekil.reconciliation_case o where o.case_id = r.case_id) <> 'open')),
     reported as (select distinct on (f.kind, f.reference) * from fact f order by f.kind, f.reference, f.is_own desc, f.at desc)
     select 'withdrawal ' || w.withdrawal_id, 'adjustment', (tekil.withdrawn_minor(w.withdrawal_id)
                - coalesce(case when e.denied_at is not null and w.returned_at is null and l.returns = 0 and not exists (

@@ -301,7 +301,8 @@ void Provider::delivered(const Report& report)
         item.isDuplicateTold = true;
     else
         item.told = report.hasOtherReference ? State() : report.state;
-    if (item.isStep() && report.state != item.payment->told) // it may have changed the payment
+    if (item.isStep() && !report.state.status.empty() && report.state.status != "pending"
+        && report.state != item.payment->told) // it may have changed the payment
         item.payment->told = {};
 }
 

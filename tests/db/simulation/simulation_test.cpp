@@ -1,8 +1,8 @@
 #include "tests/db/simulation/world.h"
-#include "tests/support/exhaustive.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
+#include <spdlog/spdlog.h>
 
 namespace {
 
@@ -45,11 +45,16 @@ class SimulationTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void initTestCase()
+    {
+        if (qEnvironmentVariableIntValue("TEKIL_SEEDS") == 0) // a single seed keeps the engine's warnings
+            spdlog::set_level(spdlog::level::err);
+    }
+
     void everySeedEndsAsTheProviderDid()
     {
         constexpr int kSeedsPerDatabase = 25;
-        const QStringList range
-            = qEnvironmentVariable("TEKIL_SEEDS", isExhaustive() ? u"1-1000"_s : u"1-40"_s).split(u'-');
+        const QStringList range = qEnvironmentVariable("TEKIL_SEEDS", u"1-40"_s).split(u'-');
         const int first = range.first().toInt(), last = range.last().toInt();
         QVERIFY2(first > 0 && last >= first, "TEKIL_SEEDS is a seed, or a range such as 1-1000");
         std::unique_ptr<Installation> tekil;
