@@ -60,12 +60,14 @@ http::Response responseOf(const Response& result, const std::string& location, c
         const http::ProblemExtra extra{.members = "\"operationId\":" + quoteJson(result.operationId.text())
                                                   + ",\"location\":" + quoteJson(location),
                                        .headers = {}};
-        return withLocation(http::problem(ProblemType::DuplicateOperation,
-                                          location.starts_with("/payments")
-                                              ? "this invoice already has a payment that did not fail; see its location"
-                                              : "reference: is used by a request that did not fail; see its location",
-                                          extra),
-                            location);
+        return withLocation(
+            http::problem(
+                ProblemType::DuplicateOperation,
+                location.starts_with("/payments")
+                    ? "this invoice already has a payment that did not fail; see its location"
+                    : "reference: is used by a request that did not fail, or was paid after all; see its location",
+                extra),
+            location);
     }
     case Response::Kind::WrongStatus: return http::problem(ProblemType::WrongStatus, result.error.detail);
     case Response::Kind::ExceedsAuthorized: return http::problem(ProblemType::CaptureExceeds, result.error.detail);

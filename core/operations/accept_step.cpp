@@ -25,7 +25,8 @@ Response refusalOf(std::string_view verdict)
     if (verdict == "not_completed")
         return refused(ErrorCode::NotRefundable, "only a Completed payment can be refunded");
     if (verdict == "exceeds")
-        return refused(ErrorCode::RefundExceeds, "amount: exceeds the refundable amount, counting open refunds");
+        return refused(ErrorCode::RefundExceeds, "amount: exceeds the refundable amount, counting open refunds, "
+                                                 "disputes and money that the provider has put in doubt");
     if (verdict == "not_authorized")
         return wrongStatus("only an Authorized payment can be captured");
     if (verdict == "not_cancelable")

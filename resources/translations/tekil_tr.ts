@@ -2246,8 +2246,16 @@
         <translation>Bu tahsilat bir ödemeye ait olabilir. Önce eşleştirme önerisini kabul edin veya reddedin.</translation>
     </message>
     <message>
-        <source>The provider has already taken back money of this payment. Confirm that this is a separate movement.</source>
-        <translation>Sağlayıcı bu ödemeden daha önce para geri aldı. Bunun ayrı bir hareket olduğunu doğrulayın.</translation>
+        <source>A later report from the provider agrees with Tekil again. Confirm which one is current.</source>
+        <translation>Sağlayıcının sonraki bir bildirimi yeniden Tekil ile uyuşuyor. Hangisinin güncel olduğunu doğrulayın.</translation>
+    </message>
+    <message>
+        <source>The report has another provider reference than the payment. Confirm that it concerns this charge.</source>
+        <translation>Bildirimdeki sağlayıcı referansı ödemeninkinden farklı. Bu tahsilatla ilgili olduğunu doğrulayın.</translation>
+    </message>
+    <message>
+        <source>This payment already has a refund, chargeback or decline. Confirm that this is a separate movement.</source>
+        <translation>Bu ödemede zaten bir iade, ters ibraz veya ret var. Bunun ayrı bir hareket olduğunu doğrulayın.</translation>
     </message>
     <message>
         <source>Its invoice or reference has been used again since, so it may now be paid twice.</source>
@@ -3939,7 +3947,7 @@
         <translation>hatalı olduğu için yok sayıldı</translation>
     </message>
     <message>
-        <source>The provider has declined a completed payment, or has taken such a decline back.</source>
+        <source>The provider has declined a completed payment, or has retracted such a decline.</source>
         <translation>Sağlayıcı tamamlanmış bir ödemeyi reddetti veya böyle bir reddi geri aldı.</translation>
     </message>
     <message>

@@ -53,3 +53,4 @@ alter table tekil.stored_reservation drop constraint balance_reservation_holder_
 
 update tekil.case_kind set ends_by = '{book_difference,close_case}', meaning = 'a dispute was lost or opened again after it was won'
  where kind = 'dispute_contradicted';
+update tekil.case_kind set ends_by = '{book_difference,close_case}' where kind = 'late_decline';

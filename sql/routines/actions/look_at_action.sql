@@ -1,4 +1,4 @@
--- needs: actions/action_handler console/reconciliation/case_evidence
+-- needs: bookings/is_retracted actions/action_handler console/reconciliation/case_evidence
 -- What an act would do, from rows alone, with the hash that binds whoever asks, decides and executes to the same.
 -- The hash is SHA-256 of the text of one JSON object: PostgreSQL orders its members, and its numbers are whole.
 create or replace function tekil.look_at_action(kind text, object_id text, amount_minor bigint, evidence jsonb)
@@ -29,6 +29,12 @@ begin
         if kind = 'book_difference' and suggested @> '[{"status":"Unknown"}]' then
             look.code := 'contrary_evidence';
             look.facts := look.facts || '{"isSuggested":true}';
+        end if;
+    end if;
+    if look.code is null and kind in ('book_difference', 'refund_charge') then
+        if (select tekil.is_retracted(c) from tekil.reconciliation_case c where c.case_id = look.object_id::bigint and c.state = 'open') then
+            look.effect := look.effect || '{"isRetracted":true}'; -- in the hash, so an earlier request becomes stale
+            look.warnings := look.warnings || '["report_retracted"]';
         end if;
     end if;
     look.effect_hash := encode(sha256(convert_to(jsonb_build_object('form', 'tekil-effect-1', 'kind', kind,

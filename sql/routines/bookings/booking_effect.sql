@@ -46,7 +46,8 @@ begin
         shared := shared + share;
         if share <> 0 then
             m.amount_minor := share;
-            select case when owner.source <> 'account' then 'clearing' when a.status = 'open' then a.account_id::text else 'suspense' end
+            select case when owner.source <> 'account' or owner.status = 'Failed' then 'clearing'
+                        when a.status = 'open' then a.account_id::text else 'suspense' end
               into credit from tekil.account a where a.account_id = owner.account_id;
             debit := case when share < 0 then owner.collection_account_id::text else credit end;
             credit := case when share < 0 then credit else owner.collection_account_id::text end;

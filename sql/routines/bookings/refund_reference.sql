@@ -5,8 +5,7 @@ create or replace function tekil.refund_reference(line tekil.settlement_line) re
     set search_path = pg_catalog
 as $$
     select coalesce(case when line.other_refs ->> 'modification' not like 'txn\_%'
-                           or not exists (select from tekil.provider v where v.provider_id = line.provider_id and v.kind = 'stripe')
-                         then line.other_refs ->> 'modification' end, case
+                           then line.other_refs ->> 'modification' end, case
         when not exists (select from tekil.payment p where p.operation_id = line.payment_id and p.provider_reference = line.provider_ref)
          and not exists (select from tekil.settlement_line s
                           where s.payment_id = line.payment_id and s.kind = 'sale' and s.provider_ref = line.provider_ref)

@@ -19,7 +19,7 @@ begin
     perform tekil.release_hold(c.case_id);
     -- One snapshot for the postings and the approved entries, because balances and other cases are not locked yet.
     for booking in
-        select b.*, (select (tekil.preview_booking(held.object_id, null)).effect = held.effect - 'contraryEvidence') as is_approved,
+        select b.*, (select (tekil.preview_booking(held.object_id, null)).effect = held.effect - 'contraryEvidence' - 'isRetracted') as is_approved,
                (select count(*) + 1 from tekil.case_booking x where x.provider_id = c.provider_id and x.movement = (b.m).movement)
                    + row_number() over (partition by (b.m).movement) - 1 as sequence
           from tekil.booking_effect(c) b order by (b.m).line_id nulls last, (b.m).amount_minor < 0

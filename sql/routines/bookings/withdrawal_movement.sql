@@ -23,7 +23,8 @@ as $$
                                then e.undenied_minor end, case when e.payments <= l.payments then l.paid_minor end, e.paid_minor, l.paid_minor,
                           case when w.status = 'Completed' or w.returned_at is not null
                                     or coalesce(e.returned_minor, l.returned_minor) is not null then w.amount_minor else 0 end)
-               + coalesce(l.returned_minor, e.returned_minor, case when w.returned_at is not null then w.amount_minor else 0 end))::bigint,
+               + coalesce(l.returned_minor, e.returned_minor,
+                          case when w.returned_at is not null then least(w.amount_minor, coalesce(l.paid_minor, e.paid_minor)) else 0 end))::bigint,
            w.currency, null::uuid, w.provider_reference, null::bigint
       from tekil.withdrawal w
      cross join lateral tekil.withdrawal_report(w, null) l

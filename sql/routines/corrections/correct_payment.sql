@@ -13,7 +13,9 @@ begin
     if paid.operation_id is null then
         return;
     elsif paid.status = 'Failed' then
-        moved := least(coalesce(moved, 0), tekil.credited_minor(paid));
+        -- It can have no refund or dispute that the merchant sees, so those lower its amount.
+        select least(coalesce(moved, 0), tekil.credited_minor(paid) + coalesce(sum(e.amount_minor), 0)) into moved
+          from tekil.case_booking b join tekil.ledger_entry e using (transaction_id) where b.operation_id = id and e.account_id = paid.collection_account_id;
     end if;
     if tekil.add_correction(id, paid.status, coalesce(paid.captured_minor, paid.amount_minor) + tekil.resolved_excess(id), moved, paid.currency, corrected_by) then
         if moved > 0 then

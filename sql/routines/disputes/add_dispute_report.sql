@@ -8,6 +8,7 @@ as $$
 declare
     paid constant tekil.payment := (select p from tekil.payment p where p.operation_id = report.operation_id);
     known constant tekil.dispute := tekil.dispute_of(report.operation_id, report.reference);
+    doubted constant bigint := least(case report.currency when known.currency then report.amount_minor end, known.amount_minor);
     judged tekil.report_row;
 begin
     if report.source = 'event' then
@@ -25,8 +26,8 @@ begin
     perform tekil.follow_disputes(array[report.operation_id], instance, report.reported_by);
     perform tekil.open_subject_cases(array[judged.case_kind], array[paid.operation_id], array[paid.operation_id], null,
                 array['report ' || report.report_id], array[jsonb_strip_nulls(jsonb_build_object('providerReference', report.reference,
-                    'proof', case report.status when 'open' then 'disputed' else 'dispute_lost' end, 'amountMinor', -known.amount_minor,
-                    'currency', known.currency, 'atRiskMinor', case known.currency when paid.currency then known.amount_minor end))], instance)
+                    'proof', case report.status when 'open' then 'disputed' else 'dispute_lost' end, 'amountMinor', -doubted,
+                    'currency', known.currency, 'atRiskMinor', case known.currency when paid.currency then doubted end))], instance)
       where judged.verdict = 'contradiction' and (tekil.dispute_of(paid.operation_id, report.reference)).status = 'won';
 end
 $$;

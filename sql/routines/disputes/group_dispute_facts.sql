@@ -33,6 +33,8 @@ begin
                                bool_or(g.reference <> fact.reference and 'operator' not in (g.source, fact.source)) is true as is_other,
                                bool_or(g.source = fact.source and (g.source = 'line' or (g.reference is null) = (fact.reference is null)))
                                    as has_source,
+                               -- A dispute that was won and opened again has a line for each round.
+                               greatest(max(g.withdrawals), 1) as rounds, count(*) filter (where g.source = 'line' and not g.is_return) as lines,
                                bool_or(g.status = 'won') is true as is_won, bool_or(g.status = 'lost') is true as is_lost,
                                bool_or(g.is_extra) as is_extra, coalesce(sum(g.amount_minor) filter (where g.is_return), 0) as returned
                           from unnest(facts) g where g.dispute_no is not null group by g.dispute_no) d
@@ -40,8 +42,8 @@ begin
                  where case when pass in (1, 4) then d.is_named
                             when d.is_extra <> fact.is_extra and not fact.is_return then false
                             when fact.is_return then not d.is_other and case pass when 2 then d.is_equal and d.returned = 0
-                                                                                  else d.returned < d.amount_minor end
-                            when d.has_source then false
+                                                                                  else d.returned < d.amount_minor * d.rounds end
+                            when d.has_source then stage = 'line' and d.lines < d.rounds and not d.is_other
                             when pass = 2 then d.is_equal and not d.is_other
                             when d.is_other then x.exceeds and not d.is_won
                             else x.exceeds or stage in ('line', 'unnamed') end

@@ -7,7 +7,9 @@ create or replace function tekil.with_rounds(paid tekil.payment, report tekil.di
     set search_path = pg_catalog
 as $$
 declare
-    taken constant bigint := (select sum(d.taken_minor) from tekil.reported_disputes(paid) d);
+    -- The number of disputes falls if a line without a reference turns out to be this round.
+    before constant numeric[] := (select array[sum(d.taken_minor), count(*)] from tekil.reported_disputes(paid) d);
+    earlier jsonb;
     tried tekil.dispute_report := report;
 begin
     if (report.status in ('open', 'lost', 'won') and report.movements is null and not known.is_inquiry) is not true then
@@ -19,13 +21,16 @@ begin
     if (known.status = 'won') = (report.status = 'won') or report.source = 'event' and tried.movements is null then
         return tried;
     end if;
+    earlier := tried.movements;
     for rounds in 2 .. 20 loop
-        if (select sum(d.taken_minor) from tekil.reported_disputes(paid, tried) d) <> taken then
+        if (select array[sum(d.taken_minor), count(*)] from tekil.reported_disputes(paid, tried) d) <> before then
             return tried;
         end if;
         select jsonb_agg(jsonb_build_object('id', concat_ws(' ', 'round', n, known.dispute_id), 'currency', known.currency, 'amountMinor',
-                   case when n % 2 = 1 then -known.amount_minor when n < 2 * rounds then known.amount_minor
-                        else least(report.amount_minor, known.amount_minor) end) order by n)
+                   coalesce((earlier -> (n - 1) -> 'amountMinor')::bigint, case
+                       when n = 2 * rounds then least(report.amount_minor, known.taken_minor) when n % 2 = 0 then known.amount_minor
+                       when n = 2 * rounds - 1 and report.status <> 'won' then -least(report.amount_minor, known.amount_minor)
+                       else -known.amount_minor end)) order by n)
           into tried.movements from generate_series(1, 2 * rounds - (report.status <> 'won')::int) n;
     end loop;
     return report;

@@ -21,7 +21,8 @@ begin
                             select distinct x.reference, x.amount_minor from tekil.case_report x where x.case_id = c.case_id and not x.facts ? 'cancels'
                                and not exists (select from tekil.case_report o where o.case_id = c.case_id and o.facts ->> 'cancels' = x.truth)) r) end)
           from tekil.payment p
-         where p.operation_id = c.operation_id and p.status <> 'Failed' and c.kind in ('unexpected_refund', 'chargeback', 'dispute_contradicted')
+         where p.operation_id = c.operation_id and (p.status <> 'Failed' or tekil.credited_minor(p) > 0)
+           and c.kind in ('unexpected_refund', 'chargeback', 'dispute_contradicted')
            and not exists (select from effect))
     select a.account_id, sum(d.minor)::bigint from debit d join tekil.account a on a.account_id = d.account
      where a.kind <> 'system' and a.status = 'open' group by a.account_id having sum(d.minor) > 0;

@@ -8,6 +8,8 @@ as $$
     select exists (
         select from tekil.provider_attempt a
          where a.operation_id = id
+           -- An event may have ended a payment's first step while its sender was lost, and then nobody closes the attempt.
+           and (select s.completed_at from tekil.payment_step s where s.operation_id = id) is null
            and (a.state = 'open'
                 or not_executed and a.send_before > clock_timestamp() and a.end_event is null
                    and not exists (select from tekil.payment p join tekil.key_event k using (merchant_id, idempotency_key)

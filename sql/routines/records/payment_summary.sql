@@ -1,4 +1,4 @@
--- needs: corrections/current_correction cost/payment_cost
+-- needs: holds/refund_room corrections/current_correction cost/payment_cost
 -- A payment's shown_status and effective amount_minor, with the members of tekil.payment_cost. disputed_minor is the part of
 -- charged_back_minor that the issuer has not decided yet, and evidence_due_us the earliest deadline of those disputes.
 create or replace function tekil.payment_summary(paid tekil.payment) returns jsonb
@@ -15,6 +15,9 @@ begin
     select * into cost from tekil.payment_cost(paid);
     select count(*) > 0 as is_open, coalesce(sum(d.taken_minor), 0) as taken_minor, min(d.evidence_due_at) as due_at into disputes
       from tekil.dispute d where d.operation_id = paid.operation_id and d.status = 'open' and d.merchant_id is not null;
+    if exists (select from tekil.reconciliation_case c where c.operation_id = paid.operation_id and c.resolved_at is null) then
+        cost.refundable_minor := greatest(tekil.refund_room(paid), 0);
+    end if;
     if cost.adjusted_minor <> 0 or cost.extra_charges > 0 then
         corrected := tekil.current_correction(paid.operation_id);
     end if;

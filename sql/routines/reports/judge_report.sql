@@ -27,7 +27,10 @@ begin
     judged.report := case
         when outcome in ('declined', 'refused') then 'declined'
         -- Only holds and pages end this way, so it cannot end anything else. It does contradict money that has moved.
-        when outcome = 'lapsed' and known.kind <> 'staged' then case when known.state in ('Completed', 'PaidLate') then 'declined' end
+        when outcome = 'lapsed' and known.kind <> 'staged' then case when known.state not in ('Processing', 'Unknown', 'Pending') then 'declined' end
+        -- Only the rest of a hold that was captured in part.
+        when outcome = 'lapsed' and known.requested_minor <> 2 * known.expected_minor
+             and (select m.amount_minor from tekil.reported_money(answer) m) = known.requested_minor - known.expected_minor then 'other_lapsed'
         when outcome = 'lapsed' then case when answer ~ '"status"\s*:\s*"canceled"' or reference = known.reference and staged.return_url is null
                                           then outcome else 'other_lapsed' end
         when outcome in ('not_found', 'awaiting', 'returned', 'refunded') then outcome

@@ -42,7 +42,8 @@ begin
                                            where k.owner_id = judged.owner_id and k.object_id = judged.object_id and k.verdict = 'contradiction'
                                              and (k.report, k.amount_minor) is distinct from (judged.report, judged.amount_minor))
                                or (select m.amount_minor from tekil.reported_money(f.facts ->> 'answer') m) <> judged.amount_minor)
-                               or f.facts ? 'lineId' and (judged.report = 'declined' or abs((f.facts ->> 'amountMinor')::bigint) <> judged.amount_minor))) then
+                               or f.facts ? 'lineId' and (judged.report = 'declined' or abs((f.facts ->> 'amountMinor')::bigint) <> judged.amount_minor
+                                   or (select c.state from tekil.reconciliation_case c where c.case_id = f.case_id) <> 'open'))) then
             truth := concat_ws(' ', truth, left(md5(concat(facts ->> 'answer', r.outcome, tekil.booking_count(judged.owner_id))), 8));
         end if;
         perform tekil.open_subject_cases(array[judged.case_kind], array[case when judged.kind <> 'withdrawal' then judged.owner_id end],

@@ -1,4 +1,4 @@
--- needs: cost/review_refunds_due corrections/correct_case actions/action_run debts/post_or_owe suspense/assign_suspense ledger/system_account
+-- needs: holds/review_holds cost/review_refunds_due corrections/correct_case actions/action_run debts/post_or_owe suspense/assign_suspense ledger/system_account
 -- Posts an approved move_suspense under the request's id.
 create or replace function tekil.run_suspense_move(held tekil.action_request, posted_by text) returns tekil.action_run
     language plpgsql
@@ -15,6 +15,7 @@ begin
       where e.transaction_id = held.request_id and a.purpose = 'suspense';
     perform tekil.correct_case(held.object_id::bigint, posted_by);
     perform tekil.review_refunds_due(held.operation_id);
+    perform tekil.review_holds(array(select c.case_id from tekil.reconciliation_case c where c.operation_id = held.operation_id));
     return row ('executed', null, '{}')::tekil.action_run;
 end
 $$;

@@ -184,6 +184,65 @@ private Q_SLOTS:
         QCOMPARE(books().messages(), "dispute.opened dispute.updated dispute.won dispute.opened dispute.lost"s);
     }
 
+    void linesWithoutAReferenceAreTheSameSecondChargeback_data()
+    {
+        QTest::addColumn<bool>("isBookedFirst");
+        QTest::newRow("booked first") << true;
+        QTest::newRow("listed first") << false;
+    }
+    void linesWithoutAReferenceAreTheSameSecondChargeback()
+    {
+        QFETCH(bool, isBookedFirst);
+        books().event(m_paid, "disputed", "D-1", "100.00");
+        books().event(m_paid, "dispute_won", "D-1", "100.00");
+        books().event(m_paid, "disputed", "D-1", "40.00");
+        QCOMPARE(wallet(), "60/40"s);
+        if (isBookedFirst)
+            book("dispute_contradicted");
+        books().report(ShopBooks::row(1, "dispute", m_paid, -10'000)
+                       + ShopBooks::row(2, "dispute_reversal", m_paid, 10'000)
+                       + ShopBooks::row(3, "dispute", m_paid, -4'000));
+        if (!isBookedFirst)
+            book("dispute_contradicted");
+        QCOMPARE(wallet() + books().openCases(), "60/0"s);
+    }
+
+    void aRetractedReportOutdatesItsRequest()
+    {
+        report("declined");
+        books().approved({.kind = "book_difference", .object = books().caseOf("late_decline"), .reasonCode = "other"});
+        report("captured");
+        QCOMPARE(books().execute(), "stale"s);
+        QCOMPARE(book("late_decline"), "executed"s);
+        QCOMPARE(books().previewed["warnings"_L1].toArray(), QJsonArray{u"report_retracted"_s});
+    }
+
+    void aLateChargeThatWasKeptPaysItsRefundAndItsChargeback()
+    {
+        m_paid = books().topUp("L", 5'000, "unknown");
+        report("declined", "pi_L");
+        report("captured", "pi_L");
+        book("late_capture");
+        books().act("move_suspense", books().caseOf("suspense"), ",\"accountId\":" + books().wallet);
+        books().strayEvent("refunded", "re_1", "20.00", m_paid.id.text());
+        books().event(m_paid, "disputed", "D-1", "30.00");
+        QCOMPARE(wallet(), "100/50"s);
+        book("unexpected_refund");
+        book("chargeback");
+        QCOMPARE(wallet() + books().openCases(), "100/0"s);
+        QCOMPARE(
+            corrections(),
+            "payment.corrected Failed Completed 50.00, payment.corrected Failed Completed 30.00, payment.corrected Failed Failed 50.00"s);
+    }
+
+    void aSmallerLineHoldsTheDifference()
+    {
+        books().report(ShopBooks::row(1, "charge", m_paid, 8'000));
+        QCOMPARE(wallet(), "80/20"s);
+        book("amount_mismatch");
+        QCOMPARE(wallet() + " " + corrections(), "80/0 payment.corrected Completed Completed 80.00"s);
+    }
+
     void theUpgradeHoldsTheMoneyOfOpenCases()
     {
         books().sql("set session_replication_role = replica; select tekil.open_cases('{capture_contradicted}', array["

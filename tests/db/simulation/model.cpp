@@ -134,6 +134,8 @@ Report Provider::receive(Item& item)
             advance(item);
     }
     const std::string status = item.truth.status;
+    if (item.kind == Capture && status == "executed" && !isCalm && !item.owner().isDuplicated && m_dice.percent(25))
+        return underOtherReference(item, status, 9'900);
     if ((status != "pending" && status != "authorized" && status != "awaiting_customer") || item.isFrozen
         || item.owner().isDuplicated || m_dice.percent(50))
         return describe(item);

@@ -96,6 +96,26 @@ private Q_SLOTS:
         QTRY_COMPARE(record().operationId.toStdString(), declined);
     }
 
+    void heldMoneyAndThenTheCorrectionLead()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string id = seed.payment("Completed", "77");
+        sql("select tekil.finish_operations('{" + id
+            + "}', '{0}', '{null}', '{declined}', '{null}', '{null}', '{null}', '{null}', gen_random_uuid(), "
+              "'{true}')");
+        open(id);
+        QVERIFY2(texts().contains(u"1,000.00 TRY is in doubt"_s), qPrintable(texts()));
+        QVERIFY2(history().contains(u"contradicts the record: it was declined"_s), qPrintable(history()));
+        QCOMPARE(record().cost.refundableMinor, 0);
+        seed.approve("finance1", seed.request("operations1", "book_difference",
+                                              sql("select case_id from tekil.reconciliation_case"), 100'000));
+        seed.executeActions();
+        open(id);
+        QVERIFY2(texts().contains(u"from the provider: Failed, 1,000.00 TRY"_s), qPrintable(texts()));
+        QVERIFY2(message().contains(u"you were not charged"_s), qPrintable(message()));
+        QCOMPARE(firstRow(u"payments"_s, {}), u"Failed (corrected) 1,000.00"_s);
+    }
+
     void anOpenDisputePromisesNothing()
     {
         const std::string id = m_console->seed().payment("Completed", "77");

@@ -482,9 +482,14 @@ QString warningWords(const QString& code)
     if (code == u"similar_movement"_s)
         return Words::tr(
             "This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.");
+    if (code == u"report_retracted"_s)
+        return Words::tr("A later report from the provider agrees with Tekil again. Confirm which one is current.");
+    if (code == u"other_reference"_s)
+        return Words::tr(
+            "The report has another provider reference than the payment. Confirm that it concerns this charge.");
     if (code == u"taken_twice"_s)
         return Words::tr(
-            "The provider has already taken back money of this payment. Confirm that this is a separate movement.");
+            "This payment already has a refund, chargeback or decline. Confirm that this is a separate movement.");
     if (code == u"paid_twice"_s)
         return Words::tr("Its invoice or reference has been used again since, so it may now be paid twice.");
     if (code == u"completes_payment"_s)

@@ -35,7 +35,7 @@ begin
                from tekil.case_booking b
               where b.operation_id = p.operation_id
                 -- The decline of a payment from an account goes back to the payer.
-                and not (p.source = 'account' and b.movement like 'decline %' and exists (
+                and not (p.source = 'account' and p.status = 'Completed' and b.movement like 'decline %' and exists (
                          select from tekil.ledger_entry e where e.transaction_id = b.transaction_id and e.account_id = p.collection_account_id))
                 and (b.kind in ('adjustment', 'chargeback')
                      or exists (select from tekil.refund r where r.refund_id = b.refund_id and r.charge_reference is not null))

@@ -121,7 +121,7 @@ as $$
           when s.is_taken or p.status = 'Completed' and s.is_other then 'duplicate_charge'
           -- One of several captures: the others may be in a later file.
           when l.currency = p.currency and l.amount_minor < s.money and f.imported_at > clock_timestamp() - interval '3 days'
-               and (l.instalments > 1 or l.other_refs ? 'modification') then 'wait'
+               and (l.instalments > 1 or l.other_refs ->> 'modification' not like 'txn\_%') then 'wait'
           when (l.currency, l.amount_minor) is distinct from (p.currency, s.money) then 'amount_mismatch'
           else 'wait' end as verdict offset 0) w
       cross join lateral (select coalesce(l.unread_column, case
