@@ -293,8 +293,9 @@ void Bookkeeper::judgePayments()
         expect(payment.status == "Completed" || m_entriesOf[id].empty(), name + " has entries");
         // A payment that is corrected to Completed may share its invoice with a later one.
         const bool isShared = holder != holders.end() && corrected[holder->second] == "Completed";
-expect(corrected[id] == "Completed" || isShared ? holder != holders.end()
-                                            : holds == (payment.status != "Failed" && corrected[id] != "Failed"),
+        expect(corrected[id] == "Completed" || isShared
+                   ? holder != holders.end()
+                   : holds == (payment.status != "Failed" && corrected[id] != "Failed"),
                name + (holds ? " still holds its invoice" : " does not hold its invoice"));
     }
 }

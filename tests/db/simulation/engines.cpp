@@ -45,6 +45,10 @@ bool World::accept(Call& call)
                                                            + quoted(m_books.instance.text()) + ")"))
                                     .at(0)[0];
     note("engine: " + call.item->name + " is " + outcome);
+    const bool isOutgoing = call.item->kind == OperationKind::Withdrawal || call.item->kind == OperationKind::Refund;
+    if (isOutgoing && (outcome == "accepted" || outcome == "held") && !m_provider.isCalm
+        && m_dice.percent(m_isRich ? 60 : 25))
+        interfere(*call.item);
     call.next = Call::Next::Open;
     return outcome == "accepted";
 }

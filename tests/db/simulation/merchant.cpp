@@ -20,14 +20,18 @@ void World::order()
               .label = "N-" + std::to_string(m_dice.below(3)),
               .requested = m_dice.oneOf<std::int64_t>({1'000, 1'000, 3'000, 6'000})};
     const std::string amount = R"("amount":")" + decimalFromMinor(item.requested, 2) + "\"";
-    if (item.kind == Withdrawal && m_dice.percent(50))
-        item.label = newKey();
+    if (item.kind == Withdrawal && m_dice.percent(80)) { // it tries a declined one again, or starts a new one
+        const Row declined = m_dice.oneOf(
+            rows("select reference from tekil.withdrawal where decline_code = 'declined' and merchant_id = "
+                 + m_merchant + " order by created_at"));
+        item.label = !declined.empty() && m_dice.percent(70) ? declined[0] : newKey();
+    }
     if (item.kind == Withdrawal)
         return submit(m_tekil.withdrawal(newKey(), amount + R"(,"reference":")" + item.label + R"(","accountId":)"
                                                        + item.account),
                       item);
     if (item.kind != Refund && !item.isStep()) {
-        item.requested = 6'000;
+        item.requested = m_provider.isCalm && m_isRich ? 30'000 : 6'000;
         item.isManual = item.kind == Authorization || (item.kind == Checkout && m_dice.percent(70));
         return submit(payment(item), item);
     }

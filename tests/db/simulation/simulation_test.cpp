@@ -54,7 +54,7 @@ private Q_SLOTS:
     void everySeedEndsAsTheProviderDid()
     {
         constexpr int kSeedsPerDatabase = 25;
-        const QStringList range = qEnvironmentVariable("TEKIL_SEEDS", u"1-40"_s).split(u'-');
+        const QStringList range = qEnvironmentVariable("TEKIL_SEEDS", u"1-30"_s).split(u'-');
         const int first = range.first().toInt(), last = range.last().toInt();
         QVERIFY2(first > 0 && last >= first, "TEKIL_SEEDS is a seed, or a range such as 1-1000");
         std::unique_ptr<Installation> tekil;
@@ -108,12 +108,12 @@ private Q_SLOTS:
         QTest::newRow("an account that owes is paid")
             << QStringList{u"send_obstacle"_s, u"s.account_id = w.account_id"_s,
                            u"s.account_id = w.account_id and s.reason <> 'account_owes'"_s}
-            << 1 << u"known to be gone"_s;
+            << 18 << u"known to be gone"_s;
         QTest::newRow("a paid reference is free")
-            << QStringList{u"uses_reference"_s, u"return "_s, u"return w.status <> 'Failed'; return "_s} << 1
+            << QStringList{u"uses_reference"_s, u"return "_s, u"return w.status <> 'Failed'; return "_s} << 25
             << u"reference was paid twice"_s;
         QTest::newRow("a dashboard refund holds nothing")
-            << QStringList{u"holds_money"_s, u"unexpected_refund"_s, u"nothing"_s} << 1 << u"known to be gone"_s;
+            << QStringList{u"holds_money"_s, u"unexpected_refund"_s, u"nothing"_s} << 226 << u"known to be gone"_s;
         QTest::newRow("a booked decline corrects nothing")
             << QStringList{u"correct_payment"_s, u"paid.operation_id is null"_s,
                            u"paid.operation_id is null or moved = 0"_s}

@@ -4,7 +4,8 @@
 
 namespace tekil::test::simulation {
 
-World::World(Installation& tekil, std::uint64_t seed) : m_tekil(tekil), m_books(tekil.books), m_dice(seed)
+World::World(Installation& tekil, std::uint64_t seed)
+    : m_tekil(tekil), m_books(tekil.books), m_dice(seed), m_isRich(seed % 2 == 1)
 {
     using enum OperationKind;
     m_providerId = std::to_string(must(providers::addProvider(m_books.owner, {.name = m_provider.name,
@@ -36,7 +37,7 @@ World::World(Installation& tekil, std::uint64_t seed) : m_tekil(tekil), m_books(
          {Authorization, Checkout, Capture, Capture, Cancellation},
          {Checkout, Capture, Capture, Cancellation},
          {Authorization, Capture, Capture, Cancellation},
-         {Charge, Withdrawal, Withdrawal},
+         {Charge, Withdrawal, Withdrawal, Withdrawal, Withdrawal, Withdrawal, Withdrawal},
          {Charge, Authorization, Checkout, Capture, Cancellation, Refund, Withdrawal}});
 }
 
@@ -136,6 +137,26 @@ void World::step()
     choices[chosen].second();
 }
 
+// The time between an accept and its send is short, so chance alone would rarely put a report there.
+void World::interfere(const Item& outgoing)
+{
+    Item* source = m_provider.any([&](const Item& each) {
+        return each.isPayment() ? !m_isRich && each.account == outgoing.account && each.moved() > 0
+                                : each.kind == OperationKind::Withdrawal && each.label == outgoing.label
+                                      && each.truth.status == "declined";
+    });
+    if (!source)
+        return;
+    const std::size_t before = m_provider.events.size();
+    if (source == &m_provider.items[0])
+        source->isFrozen = source->isDuplicated; // see run()
+    const auto change = m_dice.oneOf(
+        std::vector{&Provider::dispute, &Provider::dispute, &Provider::refundInDashboard, &Provider::revise});
+    (m_provider.*(source->isPayment() ? change : &Provider::revise))(*source);
+    if (m_provider.events.size() > before)
+        deliver(m_provider.events[before]);
+}
+
 // The provider sends a state again only if it was not the last that Tekil got, so a report that Tekil drops stays
 // dropped.
 void World::calmDown()
@@ -185,7 +206,7 @@ void World::run()
         while (!m_calls.empty())
             continueCall(0);
         m_provider.isCalm = false;
-        m_provider.items[0].isFrozen = m_dice.percent(50);
+        m_provider.items[0].isFrozen = m_dice.percent(50) || m_isRich;
     }
     for (int i = 0; i < kSteps; ++i)
         step();

@@ -51,6 +51,7 @@ private:
 
     // world.cpp
     void step();
+    void interfere(const Item& outgoing);
     void calmDown();
     void note(const std::string& step) { m_steps += step + "\n"; }
     static void require(bool holds, const std::string& otherwise);
@@ -102,6 +103,7 @@ private:
     Dice m_dice;
     Provider m_provider{m_dice};
     const bool m_isIdempotent = m_dice.percent(50);
+    const bool m_isRich; // its first payment is large and stands, so that refunds and withdrawals get long histories
     std::string m_merchant, m_providerId, m_steps;
     std::vector<std::string> m_accounts;
     std::map<std::string, std::int64_t> m_transferred; // by account
