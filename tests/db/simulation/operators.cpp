@@ -117,7 +117,9 @@ void World::workCase(const std::string& id, const std::string& kind, bool givesU
         return; // it ends with its operation
     if (kind == "late_authorization" || kind == "cancellation_mismatch") {
         act("close_case", id);
-    } else if (!isConfirmed(id, kind, *owner)) {
+        return;
+    }
+    if (!isConfirmed(id, kind, *owner)) {
         if (!act("close_case", id, "report_wrong"))
             return;
         for (Item& item : m_provider.items) // they ask the provider for its current events
