@@ -423,8 +423,15 @@ ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money am
     outcome.answer = std::string(object);
     const auto json = parseJson(object);
     const Subject subject{.kind = kind, .operationId = operationId, .amount = amount};
-    if (json && json->isObject())
-        applyReport(genericAdapter().flowOf(subject).readResponse(200, *json, subject), subject, outcome);
+    if (!json || !json->isObject())
+        return outcome;
+    applyReport(genericAdapter().flowOf(subject).readResponse(200, *json, subject), subject, outcome);
+    // The protocol has this status only for holds and pages, but it contradicts any money that has moved.
+    if (outcome.code == "unreadable_answer" && json->textOf("status") == "canceled") {
+        outcome.proof = Proof::Lapsed; // see tekil.judge_report
+        outcome.code.reset();
+        outcome.reference = textMember(*json, "providerReference", kMaxReferenceLength);
+    }
     return outcome;
 }
 

@@ -11,25 +11,8 @@ namespace tekil::recovery {
 using namespace std::chrono_literals;
 
 constexpr int kAtATime = 128;
-constexpr std::size_t kMaxReferenceLength = 200;
 // Events behind one merchant's locks must leave room in the lane for those of others, and for new deliveries.
 constexpr std::size_t kMostOfMerchant = 384, kMostInFlight = 1'280;
-
-namespace {
-
-// The protocol has this status only for holds and pages, but it contradicts any money that has moved.
-void readCancellation(const JsonValue& object, providers::ChargeOutcome& outcome)
-{
-    if (outcome.code == "unreadable_answer" && object.textOf("status") == "canceled") {
-        outcome.proof = providers::Proof::Lapsed; // see tekil.judge_report
-        outcome.code.reset();
-        if (const std::string_view reference = object.textOf("providerReference");
-            !reference.empty() && reference.size() <= kMaxReferenceLength)
-            outcome.reference = reference;
-    }
-}
-
-} // namespace
 
 EventWorker::EventWorker(jobs::ChoreLane& lane, Uuid instance, const std::optional<SecretsKey>& key)
     : ChoreTask("event poll", 1s, lane, std::bind_front(&EventWorker::applyWaiting, this)), m_lane(lane),
@@ -130,8 +113,6 @@ void EventWorker::plan(Event& event, const db::Rows& subject, int row) const
         outcome.stage->method = providers::TextFields::fromJson(openToken(event.savedMethod, m_key).value_or(""));
 
     const auto object = parseJson(event.body);
-    if (object)
-        readCancellation(*object, outcome);
     if (object && subject.boolean(row, IsTranslated)) {
         db::Arguments item;
         item.set("payment", event.paymentId).set("reference", object->textOf("providerReference")).set("is_late", true);
