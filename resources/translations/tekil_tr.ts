@@ -1014,6 +1014,14 @@
         <source>Accept or reject its match under Suggestions first.</source>
         <translation>Önce Öneriler sekmesinde eşleştirmeyi kabul edin veya reddedin.</translation>
     </message>
+    <message>
+        <source>This line may belong to an Unknown operation.</source>
+        <translation>Bu satır belirsiz bir işleme ait olabilir.</translation>
+    </message>
+    <message>
+        <source>Resolve that operation first. The case links to it.</source>
+        <translation>Önce o işlemi sonuçlandırın. Bağlantısı vakada yer alır.</translation>
+    </message>
 </context>
 <context>
     <name>ActionKinds</name>
@@ -2264,6 +2272,10 @@
     <message>
         <source>The payment is corrected to Completed, and its charge can no longer be refunded here.</source>
         <translation>Ödeme Tamamlandı olarak düzeltilir ve tahsilatı artık buradan iade edilemez.</translation>
+    </message>
+    <message>
+        <source>This line may belong to an Unknown operation. Resolve that first.</source>
+        <translation>Bu satır belirsiz bir işleme ait olabilir. Önce onu sonuçlandırın.</translation>
     </message>
 </context>
 <context>
@@ -9008,6 +9020,10 @@
     <message>
         <source>This charge probably is the payment of invoice %1, which is %2.</source>
         <translation>Bu tahsilat büyük olasılıkla %1 faturasının ödemesi (durumu: %2).</translation>
+    </message>
+    <message>
+        <source>This line may belong to an Unknown operation of the same amount (%1).</source>
+        <translation>Bu satır aynı tutardaki belirsiz bir işleme ait olabilir (%1).</translation>
     </message>
 </context>
 <context>

@@ -209,6 +209,9 @@ RefusalWords refusalWords(const QString& code, const QJsonObject& facts)
     if (code == u"contrary_evidence" && facts.contains(u"isSuggested"))
         return {QCoreApplication::translate("ActWords", "This charge may belong to an Unknown payment."),
                 QCoreApplication::translate("ActWords", "Accept or reject its match under Suggestions first.")};
+    if (code == u"contrary_evidence" && facts.contains(u"isSimilar"))
+        return {QCoreApplication::translate("ActWords", "This line may belong to an Unknown operation."),
+                QCoreApplication::translate("ActWords", "Resolve that operation first. The case links to it.")};
     const QString by = facts.value(u"by"_s).toString();
     if (code == u"taken_by_other"_s && !by.isEmpty())
         return {Words::tr("Assigned to %1.", "a person").arg(by), Words::tr("Ask %1 to reassign it.").arg(by)};

@@ -1,4 +1,4 @@
--- needs: evidence/outcome_subject
+-- needs: evidence/is_near evidence/outcome_subject
 -- Up to three settlement lines that name no operation and may be this one: of the same provider and amount, and close in time.
 -- They include every suggested match, and also lines of held files, refunds and withdrawals, which get no suggestion.
 -- A line is left out once it is matched or refunded, or its suggestion is rejected. Closing its case or posting it to suspense does not
@@ -13,8 +13,6 @@ as $$
 declare
     is_undecided constant boolean := subject.status = 'Unknown'
         or subject.failure_code in ('not_charged', 'not_refunded', 'not_paid', 'not_executed');
-    -- A customer may pay on a page, and a bank may book a refund or withdrawal, days after the request.
-    until constant timestamptz := subject.sent_at + case when subject.operation in ('payment', 'capture') then interval '1 day' else '8 days' end;
 begin
     return query
     select jsonb_build_object('source', 'suggested_match', 'supports', 'happened', 'key', 'line ' || l.line_id, 'file', f.name,
@@ -42,7 +40,7 @@ begin
                           where x.operation_id is null and x.line_id = l.line_id
                             and x.subject = case l.occurrence when 1 then l.line_key else md5(l.line_key || ' ' || l.occurrence)::uuid end
                           order by x.case_id desc limit 1) c on true
-     where (l.event_at is null or l.event_at between subject.sent_at - interval '1 day' and until)
+     where tekil.is_near(l.event_at, subject.operation, subject.sent_at) is not false
        and case when p.proposal_id is not null then p.outcome is null
                 else is_undecided and (l.event_at is not null or f.imported_at >= subject.sent_at) end
        and not exists (select from tekil.action_request r where r.object_id = c.case_id::text and r.kind = 'return_charge' and r.state = 'executed')

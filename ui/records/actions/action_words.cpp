@@ -462,6 +462,8 @@ QString warningWords(const QString& code)
         return Words::tr("The provider's own evidence contradicts this request.");
     if (code == u"match_suggested"_s)
         return Words::tr("This charge may belong to a payment. Accept or reject the suggested match first.");
+    if (code == u"similar_operation"_s)
+        return Words::tr("This line may belong to an Unknown operation. Resolve that first.");
     if (code == u"possibly_refunded"_s)
         return Words::tr("This payment may already be refunded at the provider. Check there first.");
     if (code == u"refund_stays_due"_s)

@@ -54,6 +54,9 @@ QString evidenceSentence(const QJsonObject& item)
         return Text::tr("This charge probably is the payment of invoice %1, which is %2.")
             .arg(item[u"invoice"].toString(),
                  wordOf(statusFromName(item[u"status"].toString()).value_or(Shape::Unknown)));
+    if (source == u"similar_operation"_s)
+        return Text::tr("This line may belong to an Unknown operation of the same amount (%1).")
+            .arg(item[u"invoice"].toString());
     if (source == u"void_line"_s)
         return Text::tr("%1, line %2, lists this charge as voided.").arg(file, line);
     if (source == u"absent_from_file"_s)

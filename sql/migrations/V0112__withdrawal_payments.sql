@@ -1,0 +1,1 @@
+-- Only routines change: a withdrawal's cases count the provider's payments by reference.
