@@ -67,7 +67,7 @@ begin
     union all
     -- The provider has withdrawn a duplicate that was booked.
     select 'declined duplicate ' || d.reference, 'adjustment', -coalesce(d.amount_minor, paid.amount_minor), d.currency, null, null, null
-      from report r join tekil.case_report d on d.kind = 'duplicate_charge' and d.subject = c.subject and d.reference = r.reference
+      from report r join tekil.case_report d on d.kind in ('duplicate_charge', 'late_capture') and d.subject = c.subject and d.reference = r.reference
      where c.kind = 'late_decline' and tekil.is_duplicate(c.subject, r.reference) and exists (select from tekil.case_booking b where b.case_id = d.case_id)
     union all
     -- A response and a line are the same charge if either lacks a reference.

@@ -1,4 +1,4 @@
--- needs: bookings/is_denial bookings/case_report
+-- needs: bookings/is_second_refund bookings/is_denial bookings/case_report
 -- The provider's movements behind a case about one of Tekil's own refunds. See tekil.case_movements.
 create or replace function tekil.refund_movements(c tekil.reconciliation_case) returns setof tekil.movement
     language plpgsql stable
@@ -24,19 +24,17 @@ begin
            nullif(r.reference, (select p.provider_reference from tekil.payment p where p.operation_id = c.operation_id)), null::bigint
       from named r
       left join tekil.refund f on f.refund_id = r.about
-     cross join lateral (select f.status = 'Completed' and (r.line_id is null or (r.amount_minor, r.currency) = (f.amount_minor, f.currency))
-                                    as fails_whole) w
-     -- The refunds that were recorded because this one was paid after its failure.
+     cross join lateral (select c.kind = 'refund_contradicted' and tekil.is_second_refund(f, r.reference, r.facts) as is_second offset 0) s
+     cross join lateral (
+           select not s.is_second and f.status = 'Completed' and (r.line_id is null or (r.amount_minor, r.currency) = (f.amount_minor, f.currency)) as fails_whole,
+                  case when not s.is_second then 'late refund ' || f.refund_id
+                       when r.line_id is null and r.reference is not null then concat_ws(' ', 'second refund', f.refund_id, r.reference)
+                       else 'second ' || r.truth end as late_key) w
+     -- The refunds that were recorded because this one was paid once more, or after its failure.
      cross join lateral (select coalesce(sum(x.amount_minor), 0)::bigint as booked_minor, bool_or(x.reversed_at is null) as is_live,
                                 coalesce(sum(x.amount_minor) filter (where x.reversed_at is not null), 0)::bigint as reversed_minor
                            from tekil.case_booking b join tekil.refund x using (refund_id)
-                          where b.operation_id = c.operation_id and b.movement = 'late refund ' || f.refund_id) late
-     -- Under another reference than the first, it was paid once more.
-     cross join lateral (select not r.is_failure and c.kind = 'refund_contradicted' and (f.status = 'Completed' and f.reversed_at is null
-                                or r.line_id is null and (r.reference <> (
-                                   select o.reference from tekil.case_report o
-                                    where o.kind = c.kind and o.subject = c.subject and o.refund_id = f.refund_id and o.line_id is null
-                                      and not tekil.is_denial(o.facts) order by o.at limit 1)) is true) as is_second) s
+                          where b.operation_id = c.operation_id and b.movement = w.late_key) late
      cross join lateral (
            select 'failure of ' || f.refund_id, 'refund_failure', f.amount_minor, f.currency, f.refund_id
             where r.is_failure and w.fails_whole
@@ -45,18 +43,14 @@ begin
             where r.is_failure and w.fails_whole
            union all
            select 'returned ' || r.truth, 'adjustment', r.amount_minor, r.currency, null
-            where r.is_failure and w.fails_whole is not true and coalesce(f.status, 'Completed') = 'Completed'
+            where r.is_failure and w.fails_whole is not true and not s.is_second and coalesce(f.status, 'Completed') = 'Completed'
            union all
-           select 'late refund ' || f.refund_id, case when r.is_failure or late.is_live then 'adjustment' else 'reversal' end,
+           select w.late_key, case when r.is_failure or late.is_live then 'adjustment' else 'reversal' end,
                   case when r.is_failure then -late.booked_minor else -r.amount_minor - late.reversed_minor end, r.currency, null
-            where (f.status = 'Failed' or f.reversed_at is not null) and not s.is_second
+            where f.status = 'Failed' or f.reversed_at is not null or s.is_second
            union all
            select 'failure of ' || b.refund_id, 'refund_failure', -b.amount_minor, b.currency, b.refund_id from tekil.case_booking b
-            where r.is_failure and b.operation_id = c.operation_id and b.movement = 'late refund ' || f.refund_id and b.kind = 'reversal'
-           union all
-           select 'second ' || case when r.line_id is null and r.reference is not null then concat_ws(' ', 'refund', f.refund_id, r.reference) else r.truth end,
-                  'reversal', -r.amount_minor, r.currency, null
-            where s.is_second
+            where r.is_failure and b.operation_id = c.operation_id and b.movement = w.late_key and b.kind = 'reversal'
            union all
            select 'amount ' || f.refund_id, 'adjustment', sum(d.amount_minor)::bigint, d.currency, null
              from (values (f.amount_minor, f.currency), (-r.amount_minor, r.currency)) d (amount_minor, currency)

@@ -1,4 +1,4 @@
--- needs: operations/record_changes operations/close_operations operations/final_effects payments/end_charges refunds/end_refunds stages/end_steps withdrawals/end_withdrawals posting/post overview/count_transitions evidence/close_contradictions cost/post_extra_refund disputes/follow_chargebacks bookings/review_cases
+-- needs: operations/record_changes operations/close_operations operations/final_effects payments/end_charges refunds/end_refunds stages/end_steps withdrawals/end_withdrawals posting/post overview/count_transitions evidence/close_contradictions cost/post_extra_refund disputes/follow_chargebacks
 -- The one finish: gives operations their decided states, whether a provider, a settlement file or operators (no instance) decided them.
 -- Each kind updates its rows. History, messages, responses and the posting are shared. The caller holds the records and the payments.
 -- `moves` are changes of staged payments that end no step. A payment's `resolution` replaces its usual effects.
@@ -41,8 +41,6 @@ begin
     if 'refund' = any (kinds) then
         perform tekil.post_extra_refund(c.id, posted_by) from unnest(ended) c where c.facts ? 'chargeReference' and c.becomes = 'Completed';
         perform tekil.follow_chargebacks(array(select c.owner_id from unnest(ended) c where c.subject = 'Refund' and c.becomes = 'Failed'));
-        perform tekil.review_cases(array(select k.case_id from unnest(ended) c join tekil.reconciliation_case k on k.operation_id = c.owner_id
-                                          where c.subject = 'Refund'));
     end if;
     perform tekil.close_contradictions(array(select c.owner_id from unnest(changes) c));
     perform tekil.count_transitions('finish', '{}', array(select c.id from unnest(changes) c where c.subject = 'Payment' and c.was is not null),

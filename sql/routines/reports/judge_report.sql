@@ -1,4 +1,4 @@
--- needs: reports/is_further_execution reports/known_state reports/with_rule bookings/reported_money stages/provider_deadline
+-- needs: reports/is_booked_duplicate reports/is_further_execution reports/known_state reports/with_rule bookings/reported_money stages/provider_deadline
 -- Names the report in an outcome of tekil.finish_operations, and finds its rule. The verdict is null if the outcome says nothing about
 -- the operation, as after a timeout. `detail` is described in tekil.follow_provider.
 create or replace function tekil.judge_report(id uuid, outcome text, code text default null, reference text default null,
@@ -7,7 +7,7 @@ create or replace function tekil.judge_report(id uuid, outcome text, code text d
     set search_path = pg_catalog
 as $$
 declare
-    known constant record := tekil.known_state(id);
+    known record := tekil.known_state(id);
     staged constant tekil.staged_payment := known.staged;
     judged tekil.report_row;
     is_other boolean := reference <> known.reference;
@@ -16,6 +16,13 @@ begin
         is_other := tekil.is_further_execution(known.owner_id, reference, known.state = 'Reversed');
     elsif is_other and known.kind = 'staged' then
         is_other := (select true from tekil.charge_alias a where a.operation_id = id and a.alias = judge_report.reference limit 1) is null;
+    end if;
+    -- The ledger has the sum of a withdrawal's payments, and a report is about one of them.
+    if known.kind = 'withdrawal' and known.expected_minor > known.requested_minor and is_other is not true then
+        known.expected_minor := coalesce((
+            select min(p.amount_minor) filter (where coalesce(p.reference = judge_report.reference, p.is_main))
+              from tekil.withdrawal w, tekil.withdrawal_payments(w, 0, null) p
+             where w.withdrawal_id = id and not p.is_declined having sum(p.amount_minor) = known.expected_minor), known.expected_minor);
     end if;
     if outcome = 'captured' then
         judged.amount_minor := known.requested_minor;
@@ -48,7 +55,9 @@ begin
     judged.object_id := id;
     judged.step_id := known.step_id;
     judged.kind := known.kind;
-    judged.state := known.state;
+    -- A further payment outlives the first one's decline or return, and can fail in turn.
+    judged.state := case when known.state in ('Reversed', 'Returned') and judged.report in ('declined', 'lapsed', 'returned')
+                          and tekil.is_booked_duplicate(known.owner_id, id, reference) then 'PaidLate' else known.state end;
     judged.reference := reference;
     return case when judged.report is null or judged.kind is null then judged else tekil.with_rule(judged) end;
 end

@@ -1,4 +1,4 @@
--- needs: bookings/review_cases cases/open_subject_cases operations/finish_row withdrawals/reported_movements withdrawals/return_withdrawal
+-- needs: bookings/review_cases cases/open_subject_cases operations/finish_row withdrawals/reported_withdrawal withdrawals/return_withdrawal
 -- The provider reports the return of a withdrawal that had ended. If it has paid that twice, only the duplicate may have come back,
 -- so the return goes to the case.
 create or replace function tekil.observe_return(reported tekil.finish_row, answer text, instance uuid) returns void
@@ -9,7 +9,7 @@ declare
     w tekil.withdrawal;
 begin
     select * into w from tekil.withdrawal x where x.withdrawal_id = reported.operation_id for no key update;
-    if (tekil.reported_movements(w, null)).payments <= 1 then
+    if (tekil.reported_withdrawal(w, null, null)).payments <= 1 then
         perform tekil.return_withdrawal(w.withdrawal_id, reported.code, 'engine ' || instance, instance, false);
         return;
     end if;

@@ -1,4 +1,4 @@
--- needs: corrections/correct_withdrawal bookings/review_cases withdrawals/note_withdrawal withdrawals/post_withdrawn withdrawals/withdrawn_minor
+-- needs: cases/open_subject_cases corrections/correct_withdrawal bookings/review_cases withdrawals/note_withdrawal withdrawals/post_withdrawn withdrawals/withdrawn_minor
 -- The bank has returned a withdrawal that had ended: reverses what is posted for it, once. A Failed one only keeps the date, which explains a late report that it was paid.
 create or replace function tekil.return_withdrawal(id uuid, code text, posted_by text, instance uuid, by_file boolean default false)
     returns void
@@ -22,6 +22,11 @@ begin
     perform tekil.note_withdrawal(made, case made.status when 'Completed' then 'Returned' end,
         jsonb_build_object('step', 'returned', 'code', made.return_code, 'by', posted_by), instance, moment);
     perform tekil.correct_withdrawal(id, posted_by);
+    -- More was booked than has come back. Unless a file lists the larger amount, operators decide which report is right.
+    perform tekil.open_subject_cases('{withdrawal_mismatch}', '{null}', array[id], null, array['return ' || made.version],
+                array[jsonb_build_object('withdrawalId', id, 'withdrawalStatus', made.status, 'kind', 'withdrawal_return', 'providerId', made.provider_id,
+                    'amountMinor', made.amount_minor, 'expectedMinor', posted + rest, 'atRiskMinor', rest, 'currency', made.currency)], instance)
+       from tekil.withdrawn_minor(id) rest where rest > 0;
     perform tekil.review_cases(array(select c.case_id from tekil.reconciliation_case c
                                       where c.kind in ('withdrawal_mismatch', 'withdrawal_contradicted') and c.subject = id and c.state = 'open'));
 end

@@ -5,7 +5,7 @@ create or replace function tekil.uses_reference(w tekil.withdrawal) returns bool
     set search_path = pg_catalog
 as $$
 begin
-    return w.status <> 'Failed' or tekil.withdrawn_minor(w.withdrawal_id) > 0 and w.returned_at is null or exists (
+    return w.status <> 'Failed' or tekil.withdrawn_minor(w.withdrawal_id) >= (case when w.returned_at is null then 1 else w.amount_minor end) or exists (
         select from tekil.reconciliation_case c
          where c.kind in ('withdrawal_contradicted', 'withdrawal_mismatch') and c.subject = w.withdrawal_id and c.state = 'open');
 end

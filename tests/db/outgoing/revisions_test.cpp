@@ -92,15 +92,59 @@ private Q_SLOTS:
                  "payment.corrected Completed Failed 100.00, payment.corrected Completed Completed 100.00"s);
     }
 
+    void aDeclinedDuplicateLeavesThePaymentAlone_data()
+    {
+        QTest::addColumn<QString>("status");
+        QTest::newRow("declined") << u"declined"_s;
+        QTest::newRow("voided") << u"canceled"_s;
+    }
     void aDeclinedDuplicateLeavesThePaymentAlone()
     {
+        QFETCH(QString, status);
         report("captured", "pi_again");
         book("duplicate_charge");
-        report("declined", "pi_again");
+        const auto outcome = operations::Outcome::of(
+            providers::classifyObject(JsonWriter()
+                                          .member("operationId", m_paid.id.text())
+                                          .member("status", status.toStdString())
+                                          .member("providerReference", "pi_again")
+                                          .take(),
+                                      m_paid.id, Money(10'000, must(Currency::fromCode("TRY"))), OperationKind::Charge),
+            true);
+        must(db::runBatch(books().engine, sql::operations::finish,
+                          {operations::argumentsOf({m_paid.id, 0, outcome, {}, {}}, books().instance, {})}));
         QCOMPARE(wallet(), "100/0"s);
         QCOMPARE(book("late_decline"), "executed"s);
         QCOMPARE(books().system() + corrections() + books().openCases(), "clearing -10000"s);
         QCOMPARE(books().sql("select count(*) from console.inbox"), "0"s);
+    }
+
+    void aDuplicateCanBeDeclinedAfterItsPayment()
+    {
+        report("captured", "pi_again");
+        book("duplicate_charge");
+        for (const char* reference : {"pi_T", "pi_again"}) {
+            report("declined", reference);
+            QCOMPARE(book("late_decline"), "executed"s);
+        }
+        QCOMPARE(wallet() + books().system() + books().openCases(), "0/0"s);
+    }
+
+    void eachLateChargeIsDeclinedByItsReference()
+    {
+        m_paid = books().topUp("L", 5'000, "unknown");
+        report("declined", "pi_L");
+        report("captured", "pi_L");
+        book("late_capture");
+        books().act("move_suspense", books().caseOf("suspense"), ",\"accountId\":" + books().wallet);
+        report("captured", "pi_again");
+        book("late_capture");
+        for (const auto& [reference, left] :
+             {std::pair("pi_again", "150/0 clearing -15000"s), {"pi_L", "100/0 clearing -10000"s}}) {
+            report("declined", reference);
+            QCOMPARE(book("late_decline"), "executed"s);
+            QCOMPARE(wallet() + " " + books().system() + books().openCases(), left);
+        }
     }
 
     void anUnsentWithdrawalPaysANewDebt()

@@ -53,7 +53,7 @@ public:
         object.member("operationId", operation.id.text()).member("status", status).member("currency", "TRY");
         object.member("providerReference", reference.empty() ? referenceOf(operation) : reference);
         object.member("amount", amount.empty() ? asked.decimal() : amount).member("returnCode", "account_closed");
-        return providers::classifyObject(object.take(), operation.id, asked, OperationKind::Withdrawal);
+        return providers::classifyObject(object.take(), operation.id, asked, operation.request().kind);
     }
     static std::string referenceOf(const operations::Operation& operation)
     {

@@ -91,7 +91,8 @@ as $$
                      and -o.amount_minor = l.amount_minor
                      and (select min(x.part) from tekil.settlement_match x where x.leg_id = o.refund_id) is null)
                   then 'wait' else 'unexpected_refund' end
-              when r.status = 'Failed' then coalesce((tekil.judge_line(r.refund_id, l, null)).case_kind, 'settled')
+              when r.status = 'Failed' then coalesce(
+                  (tekil.judge_line(r.refund_id, l, case l.provider_ref when r.provider_reference then l.provider_ref end)).case_kind, 'settled')
               when m.line_id is null and s.is_taken then 'refund_contradicted'
               when (r.currency, -r.amount_minor) <> (l.currency, l.amount_minor) then 'refund_mismatch'
               when r.status = 'Completed' and m.line_id is not null then 'settled'

@@ -1,4 +1,4 @@
--- needs: reports/judge_line withdrawals/reported_movements
+-- needs: reports/judge_line withdrawals/reported_withdrawal
 -- What follows from a withdrawal's line: withdrawn (it completes) | returned | settled | wait, or a kind of case.
 -- A row beside an unread column may be a failed attempt, so it moves no money. Neither does one whose sign contradicts its kind.
 create or replace function tekil.withdrawal_verdict(l tekil.settlement_line) returns text
@@ -22,7 +22,7 @@ as $$
       from (select) one
       left join tekil.withdrawal w on w.withdrawal_id = l.withdrawal_id
       left join tekil.withdrawal_line x on x.line_id = l.line_id
-     cross join lateral tekil.reported_movements(w, l.file_id) r
+     cross join lateral tekil.reported_withdrawal(w, null, l.file_id) r
 $$;
 revoke all on function tekil.withdrawal_verdict from public;
 grant execute on function tekil.withdrawal_verdict to tekil_engine;
