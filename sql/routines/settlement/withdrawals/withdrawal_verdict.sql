@@ -2,10 +2,11 @@
 -- What follows from a withdrawal's line: withdrawn (it completes) | returned | settled | wait, or a kind of case.
 -- A row beside an unread column may be a failed attempt, so it moves no money. Neither does one whose sign contradicts its kind.
 create or replace function tekil.withdrawal_verdict(l tekil.settlement_line) returns text
-    language sql stable
+    language plpgsql stable
     set search_path = pg_catalog
 as $$
-    select case
+begin
+    return (select case
         when w.withdrawal_id is null then 'unexpected_withdrawal'
         when (x.amount_minor, x.currency) <> (w.amount_minor, w.currency) then 'withdrawal_mismatch'
         when l.kind = case when x.is_return then 'withdrawal' else 'withdrawal_return' end then 'withdrawal_contradicted'
@@ -22,7 +23,8 @@ as $$
       from (select) one
       left join tekil.withdrawal w on w.withdrawal_id = l.withdrawal_id
       left join tekil.withdrawal_line x on x.line_id = l.line_id
-     cross join lateral tekil.reported_withdrawal(w, null, l.file_id) r
+     cross join lateral tekil.reported_withdrawal(w, null, l.file_id) r);
+end
 $$;
 revoke all on function tekil.withdrawal_verdict from public;
 grant execute on function tekil.withdrawal_verdict to tekil_engine;
