@@ -2274,8 +2274,8 @@
         <translation>Ödeme Tamamlandı olarak düzeltilir ve tahsilatı artık buradan iade edilemez.</translation>
     </message>
     <message>
-        <source>This line may belong to an Unknown operation. Resolve that first.</source>
-        <translation>Bu satır belirsiz bir işleme ait olabilir. Önce onu sonuçlandırın.</translation>
+        <source>This line may belong to an operation of the same amount. Check that first.</source>
+        <translation>Bu satır aynı tutardaki bir işleme ait olabilir. Önce bunu kontrol edin.</translation>
     </message>
 </context>
 <context>
@@ -9022,8 +9022,8 @@
         <translation>Bu tahsilat büyük olasılıkla %1 faturasının ödemesi (durumu: %2).</translation>
     </message>
     <message>
-        <source>This line may belong to an Unknown operation of the same amount (%1).</source>
-        <translation>Bu satır aynı tutardaki belirsiz bir işleme ait olabilir (%1).</translation>
+        <source>This line may belong to %1, which has the same amount and is %2. If so, do not post it.</source>
+        <translation>Bu satır aynı tutardaki %1 işlemine ait olabilir (durumu: %2). Öyleyse deftere işlemeyin.</translation>
     </message>
 </context>
 <context>

@@ -10,7 +10,7 @@ using namespace tekil::test;
 class HistoriesTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<Treasury> m_shop; // shared until a test fails
+    std::unique_ptr<Treasury> m_shop; // shared until a test fails or leaves a case open
     std::string m_name; // of this test's keys and references
 
     // A withdrawal or refund of 30.00 from a wallet of 100.00, whose response is lost.
@@ -53,8 +53,8 @@ private Q_SLOTS:
     }
     void cleanup()
     {
-        if (QTest::currentTestFailed())
-            m_shop.reset();
+        if (QTest::currentTestFailed() || !m_shop->books.openCases().empty())
+            cleanupTestCase();
     }
     void cleanupTestCase()
     {
@@ -134,7 +134,7 @@ private Q_SLOTS:
     void aLineThatMayBeAnUnknownOneIsNotPosted_data()
     {
         QTest::addColumn<QString>("resolution");
-        QTest::newRow("withdrawal") << u"resolve_not_paid"_s;
+        QTest::newRow("withdrawal") << u"resolve_paid"_s;
         QTest::newRow("refund") << u"resolve_not_refunded"_s;
     }
     void aLineThatMayBeAnUnknownOneIsNotPosted()
@@ -149,6 +149,8 @@ private Q_SLOTS:
         QCOMPARE(m_shop->books.act("book_difference", unnamed), "contrary_evidence"s);
         QCOMPARE(m_shop->books.act(resolution.toStdString(), id), "executed"s);
         QCOMPARE(m_shop->books.act("book_difference", unnamed), "executed"s);
+        QCOMPARE(m_shop->books.previewed["warnings"_L1].toArray().contains(u"similar_operation"_s),
+                 resolution == u"resolve_paid");
     }
 };
 

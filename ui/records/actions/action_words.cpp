@@ -463,7 +463,7 @@ QString warningWords(const QString& code)
     if (code == u"match_suggested"_s)
         return Words::tr("This charge may belong to a payment. Accept or reject the suggested match first.");
     if (code == u"similar_operation"_s)
-        return Words::tr("This line may belong to an Unknown operation. Resolve that first.");
+        return Words::tr("This line may belong to an operation of the same amount. Check that first.");
     if (code == u"possibly_refunded"_s)
         return Words::tr("This payment may already be refunded at the provider. Check there first.");
     if (code == u"refund_stays_due"_s)

@@ -37,6 +37,13 @@ QString suggestionPattern(const QString& object)
     return Text::tr("A settlement line of %1 probably is this charge (reference %2).");
 }
 
+QString candidatePattern(const QString& source)
+{
+    if (source == u"suggested_payment"_s)
+        return Text::tr("This charge probably is the payment of invoice %1, which is %2.");
+    return Text::tr("This line may belong to %1, which has the same amount and is %2. If so, do not post it.");
+}
+
 } // namespace
 
 QString evidenceSentence(const QJsonObject& item)
@@ -50,13 +57,9 @@ QString evidenceSentence(const QJsonObject& item)
         return suggestionPattern(item[u"object"_s].toString()).arg(dayText(item[u"day"_s].toString()), reference)
                + (item[u"isPosted"].toBool() ? u' ' + Text::tr("Its amount has already been posted as a difference.")
                                              : QString());
-    if (source == u"suggested_payment"_s)
-        return Text::tr("This charge probably is the payment of invoice %1, which is %2.")
-            .arg(item[u"invoice"].toString(),
-                 wordOf(statusFromName(item[u"status"].toString()).value_or(Shape::Unknown)));
-    if (source == u"similar_operation"_s)
-        return Text::tr("This line may belong to an Unknown operation of the same amount (%1).")
-            .arg(item[u"invoice"].toString());
+    if (source == u"suggested_payment"_s || source == u"similar_operation"_s)
+        return candidatePattern(source).arg(
+            item[u"invoice"].toString(), wordOf(statusFromName(item[u"status"].toString()).value_or(Shape::Unknown)));
     if (source == u"void_line"_s)
         return Text::tr("%1, line %2, lists this charge as voided.").arg(file, line);
     if (source == u"absent_from_file"_s)
