@@ -462,7 +462,7 @@ bool Run::isSettled() const
         return true;
     if (now.status != "Unknown" || m_provider.canIdempotent || m_provider.notFoundFinal)
         return false;
-    if (m_scenario.kind.name == "checkout" && m_provider.name == "iyzico"sv) // it is created again
+    if (m_scenario.kind.name == "checkout") // its page is found or created again, or else it fails
         return false;
     if (now.reevaluations > 0) // a late response may still prove that nothing was charged
         return false;
@@ -518,7 +518,14 @@ std::string Run::judge(std::uint16_t port) const
     if (firstEnded && m_firstReply.body != m_lastReply.body)
         return "the client was told two ends: " + m_firstReply.body + " and " + m_lastReply.body;
     const bool hasEffect = std::ranges::count(executed(m_banks), end.operation) > 0;
-    if (ended && !m_provider.hasAdapter && hasEffect != (end.status == "Completed")
+    // A page that can be neither requested again nor looked up fails with its lost response, because nobody can pay it.
+    const bool isLostPage = m_scenario.kind.name == "checkout" && end.status == "Failed" && !m_provider.canIdempotent
+                            && !m_provider.canInquiry;
+    if (isLostPage
+        && ((m_firstReply.body + m_lastReply.body).find("redirectUrl") != std::string::npos
+            || std::ranges::count(m_banks.charges(), end.operation, &BankCharge::operationId) > 0))
+        return "it is Failed, but its page was handed out or paid";
+    if (ended && !isLostPage && !m_provider.hasAdapter && hasEffect != (end.status == "Completed")
         && (m_scenario.kind.paymentMembers != ""sv || m_scenario.kind.name == "withdrawal"))
         return "it is " + end.status + ", which the bank contradicts";
     const Reply again = post(port);
