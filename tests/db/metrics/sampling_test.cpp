@@ -210,6 +210,7 @@ private Q_SLOTS:
         const auto rowsRead = [&books] {
             books.sql("select pg_terminate_backend(pid, 20000) from pg_stat_activity where usename like "
                       "'tekil%'"); // flushes statistics
+            books.sql("select pg_stat_force_next_flush()"); // and those of this session
             return books.sql(
                 "select sum(seq_tup_read + idx_tup_fetch) from pg_stat_user_tables where relname in ('payment',"
                 " 'idempotency_record', 'outbox_message', 'key_event', 'ledger_entry', 'provider_attempt')");
