@@ -1,4 +1,4 @@
--- needs: bookings/is_duplicate reports/report_facts evidence/report_contradictions reports/report_row cases/open_subject_cases operations/finish_row operations/outcome_name secrets/mask_payment_method corrections/booking_count
+-- needs: bookings/is_denial bookings/is_duplicate reports/report_facts evidence/report_contradictions reports/report_row cases/open_subject_cases operations/finish_row operations/outcome_name secrets/mask_payment_method corrections/booking_count
 -- Opens the cases of reports that contradict Tekil's records. A case belongs to the payment or withdrawal, so one about a refund or a
 -- step names that in its facts. `reported` and `answers` are indexed by arrival.
 create or replace function tekil.open_report_cases(contradictions tekil.report_row[], reported tekil.finish_row[], answers text[], instance uuid)
@@ -29,9 +29,12 @@ begin
         truth := case when judged.kind not in ('charge', 'staged') then concat_ws(' ', judged.kind, r.operation_id, coalesce(r.reference, facts ->> 'proof'))
                       when judged.case_kind = 'late_decline' and not tekil.is_duplicate(judged.owner_id, r.reference) then r.outcome
                       else coalesce(r.reference, '') end;
-        -- A second execution is known by its reference. A revision is news again after a booking, a file or a different report.
+        -- A second execution is known by its reference, until it is declined. A revision is news again after a booking, a file or a different report.
         if judged.case_kind not in ('late_capture', 'duplicate_charge', 'late_authorization')
-           and not (judged.report = 'other_reference' and judged.state in ('Completed', 'PaidLate', 'Returned'))
+           and not (judged.report = 'other_reference' and judged.state in ('Completed', 'PaidLate', 'Returned') and (
+                    select tekil.is_denial(f.facts) from tekil.reconciliation_case_fact f
+                     where (f.kind, f.subject) = (judged.case_kind, judged.owner_id) and f.facts ->> 'providerReference' = r.reference
+                       and not f.is_voided order by f.at desc limit 1) is not true)
            and (judged.state <> 'Mismatched' or judged.report = 'other_amount')
            and exists (select from tekil.reconciliation_case_fact f
                         where (f.kind, f.subject, f.truth) = (judged.case_kind, judged.owner_id, truth)

@@ -79,6 +79,7 @@ private Q_SLOTS:
             add(kind, "a file with its own references", "declined:A line:X paid:A 70/30 book 70/0");
             add(kind, "declined, then paid anew", "paid:A declined:A book 100/0 paid:B 70/30 book 70/0");
             add(kind, "a declined duplicate", "paid:A paid:B book declined:B book 70/0 paid:C 40/30 book 40/0");
+            add(kind, "a reinstated duplicate", "paid:A paid:B book declined:B book paid:B 40/30 book paid:B 40/0");
             add(kind, "both payments declined", "paid:A paid:B book declined:B book declined:A book 100/0");
             add(kind, "the same in the other order", "paid:A paid:B book declined:A book declined:B book 100/0");
             add(kind, "one of two late payments declined", "declined:A paid:A paid:B book declined:B book 70/0");
