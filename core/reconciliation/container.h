@@ -22,6 +22,7 @@ struct ContainerLimits {
     std::int64_t sharedStringBytes = 134'217'728; // of a workbook, counting 8 more for each string
     std::int64_t cellBytes = 131'072; // Excel's 32,767 characters fit
     std::int64_t rows = 1'048'576, columns = 1'000; // of a sheet
+    std::int64_t emptyLines = 1'048'576; // beyond one for each other line; a saved sheet can have this many
 };
 
 enum class ContainerKind : std::uint8_t { Plain, Gzip, Zip, Workbook };

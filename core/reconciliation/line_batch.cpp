@@ -36,9 +36,11 @@ std::pair<std::optional<Money>, bool> amountOf(const SettlementLine& line)
     return {moneyOf(line), false};
 }
 
-// References that few lines have; null where there is none.
-std::optional<std::string> otherReferences(const References& refs)
+// References and facts that few lines have; null where there is none.
+std::optional<std::string> otherReferences(const SettlementLine& line)
 {
+    const References& refs = line.refs;
+    const std::string reserve = line.reserveMinor == 0 ? std::string() : std::to_string(line.reserveMinor);
     JsonWriter json;
     bool any = false;
     for (const auto& [name, text] : {std::pair{"modification", &refs.modification},
@@ -52,7 +54,10 @@ std::optional<std::string> otherReferences(const References& refs)
                                      {"endToEnd", &refs.endToEnd},
                                      {"cardBin", &refs.cardBin},
                                      {"cardLast4", &refs.cardLast4},
-                                     {"dispute", &refs.dispute}})
+                                     {"dispute", &refs.dispute},
+                                     {"trace", &refs.trace},
+                                     {"reserveMinor", &reserve},
+                                     {"reserveUntil", &line.reserveUntil}})
         if (!text->empty()) {
             json.member(name, storable(*text));
             any = true;
@@ -114,7 +119,7 @@ void LineBatch::add(const SettlementLine& line, const LineIdentity& identity)
     m_merchantRefs.push_back(given(refs.merchant));
     m_providerRefs.push_back(given(refs.provider));
     m_originalRefs.push_back(given(refs.original));
-    m_otherRefs.push_back(otherReferences(refs));
+    m_otherRefs.push_back(otherReferences(line));
     const bool inParts = line.instalments > 0;
     m_instalment.push_back(inParts ? std::optional<std::int64_t>(line.instalment) : std::nullopt);
     m_instalments.push_back(inParts ? std::optional<std::int64_t>(line.instalments) : std::nullopt);

@@ -78,8 +78,8 @@ Uuid contentOf(const SettlementLine& line, const Profile& profile)
     // Release 0.1.0 did not read the charges of a camt entry, and its lines must keep their identity.
     const bool isCamtEntry = line.kind == LineKind::Entry && profile.format == FileFormat::Camt;
     text.add(line.gross)
-        .add(isCamtEntry ? std::nullopt : line.fee)
-        .add(line.net)
+        .add(isCamtEntry || line.isFeeDerived ? std::nullopt : line.fee)
+        .add(line.isNetDerived ? std::nullopt : line.net)
         .add(line.instalment)
         .add(line.instalments);
     text.add(line.eventUs ? std::to_string(*line.eventUs - (isCoarse ? *line.eventUs % kMinuteUs : 0)) : "")

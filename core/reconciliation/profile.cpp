@@ -24,7 +24,8 @@ constexpr std::array<std::string_view, kRoles> kRoleNames{"type",          "dire
                                                           "auth_code",     "terminal",     "acquirer_merchant",
                                                           "bank",          "end_to_end",   "card",
                                                           "narrative",     "balance",      "payout_amount",
-                                                          "payout_date",   "remarks"};
+                                                          "payout_date",   "trace",        "reserve",
+                                                          "reserve_until", "deductions",   "remarks"};
 static_assert(kRoleNames.back() == "remarks");
 
 constexpr std::array<std::string_view, ControlRule::kFields> kFieldNames{

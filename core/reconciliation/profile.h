@@ -66,9 +66,13 @@ enum class Role : std::uint8_t {
     Balance,
     PayoutAmount,
     PayoutDate,
+    Trace,
+    Reserve,
+    ReserveUntil,
+    Deduction, // part of the fee where the net amount confirms it
     Remark // counts as a status where it has a pending or refused word; otherwise checked like an unknown column
 };
-inline constexpr std::size_t kRoles = 41;
+inline constexpr std::size_t kRoles = 45;
 std::string_view nameOf(Role role);
 
 // Where the direction of money comes from; never from a word that the profile does not list.
@@ -158,6 +162,7 @@ struct Profile {
     std::vector<std::pair<std::string, LineKind>> kindPrefixes; // "T11*": words that begin so, where none is equal
     std::optional<LineKind> otherKind; // of words that are not listed; none: the row is refused
     std::optional<LineKind> kindWithoutGross; // of a row that moves money but has no gross amount
+    std::optional<LineKind> kindOfDispute; // of an adjustment that names a dispute
     std::map<LineKind, LineKind> reversedKinds; // for a row whose money goes against its kind's direction
     std::vector<std::string> debitWords, creditWords; // folded
     // Of a column "status", where the file has it: rows whose money moved, and rows that moved none. Folded.

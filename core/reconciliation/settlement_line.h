@@ -54,6 +54,7 @@ struct References {
     std::string cardBin;
     std::string cardLast4;
     std::string dispute; // no part of a line's identity
+    std::string trace; // the bank's reference for a payout; no part of a line's identity
 };
 
 // One part of a bank's collective entry.
@@ -86,6 +87,11 @@ struct SettlementLine {
     std::optional<Money> fee;            // a cost is above zero
     std::optional<Money> net;            // signed
     std::int64_t netRemainder = 0; // exact net less `net`, in 1/kRemainderScale of a minor unit
+    // Withheld from the net amount, in its currency: gross - fee - reserve = net. No part of the line's identity.
+    std::int64_t reserveMinor = 0;
+    std::string reserveUntil; // the release date, if stated
+    bool isFeeDerived = false, isNetDerived = false; // calculated, so no part of the line's identity
+    bool mayBeConverted = false; // its source converts currencies, and the row lacks the customer's amount
     std::string payoutDate; // when the payout that holds this line reaches the bank; no part of its identity
     std::optional<std::int64_t> eventUs; // since 1970, UTC
     std::string eventText;               // as it stands in the file

@@ -6577,6 +6577,22 @@
         <translation>Hesaba geçiş tarihi</translation>
     </message>
     <message>
+        <source>Payout trace ID</source>
+        <translation>Aktarım takip numarası</translation>
+    </message>
+    <message>
+        <source>Reserve withheld</source>
+        <translation>Bloke tutarı</translation>
+    </message>
+    <message>
+        <source>Reserve release date</source>
+        <translation>Bloke çözülme tarihi</translation>
+    </message>
+    <message>
+        <source>Other deduction</source>
+        <translation>Diğer kesinti</translation>
+    </message>
+    <message>
         <source>Remarks</source>
         <translation>Notlar</translation>
     </message>
@@ -9981,6 +9997,22 @@
     <message>
         <source>The file has no rows to import and no total</source>
         <translation>Dosyada içe aktarılacak satır veya toplam yok</translation>
+    </message>
+    <message>
+        <source>The row is in %1, but its payment is in %2; export the file again with the columns %3</source>
+        <translation>Satırın para birimi %1, ödemenin para birimi ise %2; dosyayı şu sütunlarla yeniden dışa aktarın: %3</translation>
+    </message>
+    <message>
+        <source>The file has more than %1 empty lines</source>
+        <translation>Dosyada %1 adetten fazla boş satır var</translation>
+    </message>
+    <message>
+        <source>%1; the difference is in column %2, so map it as a fee or a reserve</source>
+        <translation>%1; fark %2 sütununda. Bu sütunu komisyon veya bloke tutarı olarak eşleyin</translation>
+    </message>
+    <message>
+        <source>The title %1 may state a status, so no row completes an Unknown payment or refund; map the columns and ignore it</source>
+        <translation>%1 başlığı bir durum belirtiyor olabilir; bu yüzden hiçbir satır sonucu bilinmeyen bir ödemeyi veya iadeyi tamamlamaz. Sütunları eşleyin ve başlığı yok sayın</translation>
     </message>
     <message>
         <source>The file has no end record; it may be truncated</source>

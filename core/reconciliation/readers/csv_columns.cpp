@@ -13,14 +13,14 @@ namespace {
 bool isAmount(Role role)
 {
     return role == Role::Gross || role == Role::GrossDebit || role == Role::GrossCredit || role == Role::Net
-           || role == Role::Balance;
+           || role == Role::Balance || role == Role::Reserve || role == Role::Deduction;
 }
 
 bool readsAll(const Profile& profile, Role role)
 {
     if (profile.asReleased)
         return false;
-    return role == Role::Type || role == Role::Status || role == Role::Remark
+    return role == Role::Type || role == Role::Status || role == Role::Remark || role == Role::Deduction
            || std::ranges::find(profile.firstFilled, role) != profile.firstFilled.end();
 }
 
@@ -118,13 +118,16 @@ void CsvColumns::findRole(const Profile& profile, Role role)
     std::vector<int>& found = m_roles[static_cast<std::size_t>(role)];
     const std::vector<std::string>& names = profile.columns[static_cast<std::size_t>(role)];
     found.clear();
+    // Only a net amount shows whether the commission already includes a deduction.
+    if (role == Role::Deduction && !has(Role::Net) && !has(Role::NetCredit))
+        return;
     for (const std::string& name : names)
         if (const int index = indexOf(name); index >= 0 && (found.empty() || readsAll(profile, role)))
             found.push_back(index);
     if (!profile.detectFormats || !isAmount(role))
         return;
     for (const std::string& name : names)
-        if (const int index = found.empty() ? findWithCurrency(name) : -1; index >= 0)
+        if (const int index = found.empty() || role == Role::Deduction ? findWithCurrency(name) : -1; index >= 0)
             found.push_back(index);
 }
 

@@ -182,10 +182,11 @@ Result<void> CsvMapping::readDates(const CsvRecord& record, SettlementLine& line
 {
     for (const auto& [role, target] : {std::pair{Role::BookingDate, &line.bookingDate},
                                        {Role::ValueDate, &line.valueDate},
-                                       {Role::PayoutDate, &line.payoutDate}}) {
+                                       {Role::PayoutDate, &line.payoutDate},
+                                       {Role::ReserveUntil, &line.reserveUntil}}) {
         const int column = m_columns.indexOf(role, record.cells);
         const std::string_view text = cellAt(record.cells, column);
-        if (isBlank(text))
+        if (isBlank(text) || (role == Role::ReserveUntil && line.reserveMinor == 0))
             continue;
         const auto date = m_cells.time(record, column, text);
         if (!date)
@@ -262,6 +263,10 @@ Result<void> CsvMapping::readReferences(const CsvRecord& record, SettlementLine&
         if ((cell.starts_with("du_") || cell.starts_with("dp_")) && cell.size() <= kMostReference
             && cell.find(' ') == std::string::npos)
             refs.dispute = cell;
+    // A payout has other references, so a damaged trace id does not reject its row.
+    if (const std::string_view trace = m_columns.of(Role::Trace, record.cells);
+        !isBlank(trace) && !isExponentForm(trace) && trace.size() <= kMostReference)
+        refs.trace = withoutNumberFormat(std::string(trace));
     readCard(m_columns.of(Role::Card, record.cells), refs);
     if (!decimals.empty())
         line.writtenRefs.push_back(refs);

@@ -7,6 +7,55 @@
 
 namespace tekil::reconciliation {
 
+namespace {
+
+// Gross less net and `part`.
+Result<Money> gapAfter(const SettlementLine& line, const Money& part)
+{
+    const auto gap = line.gross.value().minus(line.net.value());
+    return gap ? gap->minus(part) : gap;
+}
+
+// Sets the fee if it leaves no gap, or only the reserve. A reserve that the net amount still includes is dropped.
+bool applyFee(SettlementLine& line, const Money& fee, std::int64_t roundingMinor)
+{
+    const auto gap = gapAfter(line, fee);
+    const auto isAbout = [&](std::int64_t minor) {
+        const auto off = gap ? gap->minus(Money(minor, fee.currency())) : gap;
+        return off && off->minor() >= -roundingMinor && off->minor() <= roundingMinor;
+    };
+    if (line.reserveMinor != 0 && isAbout(line.reserveMinor))
+        line.reserveMinor = gap->minor();
+    else if (isAbout(0))
+        line.reserveMinor = 0;
+    else
+        return false;
+    line.fee = fee;
+    return true;
+}
+
+// The columns of the first combination of cells that `fits` when added to the fee, in the fee's direction.
+template <class Fits>
+std::vector<int> findAddends(const Money& fee, const std::vector<CellAmount>& cells, const Fits& fits)
+{
+    const int sign = fee.minor() < 0 ? -1 : 1;
+    std::vector<int> columns;
+    for (unsigned chosen = 1; chosen < 1U << cells.size(); ++chosen) {
+        Result<Money> sum = fee;
+        columns.clear();
+        for (std::size_t i = 0; sum && i < cells.size(); ++i)
+            if ((chosen >> i & 1U) != 0) {
+                sum = sum->plus(Money(sign * cells[i].withSign, fee.currency()));
+                columns.push_back(cells[i].column);
+            }
+        if (sum && fits(*sum))
+            return columns;
+    }
+    return {};
+}
+
+} // namespace
+
 bool isOutgoing(LineKind kind)
 {
     switch (kind) {
@@ -200,32 +249,82 @@ Result<void> RowAmounts::readOriginal(const CsvRecord& record, SettlementLine& l
     return {};
 }
 
-// Gross less fee is net, wherever a row has all three in one currency.
-Result<void> RowAmounts::checkArithmetic(const CsvRecord& record, SettlementLine& line)
+// A reserve takes the sign of the gross amount: a sale adds to it, and a refund takes it back.
+Result<void> RowAmounts::readReserve(const CsvRecord& record, Currency currency, SettlementLine& line)
 {
-    if (!line.gross || !line.fee || !line.net || !(line.gross->currency() == line.net->currency())
-        || !(line.fee->currency() == line.net->currency()))
+    const int column = m_columns.indexOf(Role::Reserve, record.cells);
+    if (isBlank(cellAt(record.cells, column)) || !line.gross || !isOfCustomer(line.kind))
         return {};
-    const auto holdsWith = [&](const Money& fee) {
-        const auto net = line.gross->minus(fee);
-        const auto off = net ? net->minus(*line.net) : net;
-        return off && off->minor() >= -m_profile.roundingMinor && off->minor() <= m_profile.roundingMinor;
-    };
-    if (holdsWith(*line.fee))
+    std::int64_t rest = 0;
+    const auto written = m_cells.amount(record, column, currency, &rest);
+    if (!written)
+        return written.error();
+    line.reserveMinor = (written->minor() < 0) == (line.gross->minor() < 0) ? written->minor() : -written->minor();
+    if (line.net || line.reserveMinor == 0)
         return {};
+    const auto afterFee = line.gross->minus(line.fee.value_or(Money(0, currency)));
+    if (const auto net = afterFee ? afterFee->minus(Money(line.reserveMinor, currency)) : afterFee) {
+        line.net = *net;
+        line.isNetDerived = true;
+    }
+    return {};
+}
+
+// The cells of these columns that hold an amount other than zero. `withSign` is its absolute value.
+std::vector<CellAmount> RowAmounts::amountsIn(const CsvRecord& record, const std::vector<int>& columns,
+                                              Currency currency)
+{
+    constexpr std::size_t kMostAmounts = 8; // every combination of them is tried
+    std::vector<CellAmount> found;
+    for (const int column : columns) {
+        if (found.size() == kMostAmounts || !hasDigit(cellAt(record.cells, column)))
+            continue;
+        std::int64_t rest = 0;
+        if (const auto amount = m_cells.amount(record, column, currency, &rest); amount && amount->minor() != 0)
+            found.push_back({column, *amount, std::abs(amount->minor())});
+    }
+    return found;
+}
+
+// Sets the line's fee if it explains the net amount.
+bool RowAmounts::acceptFee(SettlementLine& line, const Money& fee)
+{
+    if (applyFee(line, fee, m_profile.roundingMinor))
+        return true;
     // In a file without signs, the net amount shows whether a refund's commission is charged or returned.
     const bool isOpen = m_profile.sign != SignRule::Signed && m_profile.sign != SignRule::DebitCredit
-                        && !m_columns.has(Role::FeeDirection) && (line.gross->minor() < 0 || line.fee->minor() < 0);
-    if (const auto turned = Money(0, line.fee->currency()).minus(*line.fee); isOpen && turned && holdsWith(*turned)) {
-        line.fee = *turned;
-        for (CellAmount& cell : m_read)
-            if (std::ranges::find(m_columns.fees(), cell.column) != m_columns.fees().end())
-                cell.withSign = -cell.withSign;
+                        && !m_columns.has(Role::FeeDirection) && (line.gross.value().minor() < 0 || fee.minor() < 0);
+    const auto turned = Money(0, fee.currency()).minus(fee);
+    if (!isOpen || !turned || !applyFee(line, *turned, m_profile.roundingMinor))
+        return false;
+    for (CellAmount& cell : m_read)
+        if (std::ranges::find(m_columns.fees(), cell.column) != m_columns.fees().end())
+            cell.withSign = -cell.withSign;
+    return true;
+}
+
+Error RowAmounts::netMismatch(const CsvRecord& record, const SettlementLine& line)
+{
+    const Money gross = line.gross.value(), fee = line.fee.value(), net = line.net.value();
+    const Reason mismatch = reason("net_mismatch", gross.decimal(), fee.decimal(), net.decimal());
+    const Role role = m_columns.has(Role::Net) ? Role::Net : net.minor() < 0 ? Role::NetDebit : Role::NetCredit;
+    return m_cells.wrong(m_columns.indexOf(role, record.cells), mismatch);
+}
+
+// Gross less fee and reserve is net, wherever a row has them in one currency.
+Result<void> RowAmounts::checkArithmetic(const CsvRecord& record, SettlementLine& line)
+{
+    if (!line.gross || !line.net || !(line.gross->currency() == line.net->currency()))
         return {};
-    }
-    const Role net = m_columns.has(Role::Net) ? Role::Net : line.net->minor() < 0 ? Role::NetDebit : Role::NetCredit;
-    return m_cells.wrong(m_columns.indexOf(net, record.cells),
-                         reason("net_mismatch", line.gross->decimal(), line.fee->decimal(), line.net->decimal()));
+    if (!line.fee)
+        return {};
+    const Money fee = *line.fee;
+    if (!(fee.currency() == line.net->currency()) || acceptFee(line, fee))
+        return {};
+    const auto deductions = amountsIn(record, m_columns.all(Role::Deduction), fee.currency());
+    if (!findAddends(fee, deductions, [&](const Money& sum) { return acceptFee(line, sum); }).empty())
+        return {};
+    return netMismatch(record, line);
 }
 
 Result<void> RowAmounts::read(const CsvRecord& record, SettlementLine& line)
@@ -259,6 +358,8 @@ Result<void> RowAmounts::read(const CsvRecord& record, SettlementLine& line)
                                  reason("amount_missing"));
         line.gross = Money(0, line.fee->currency());
     }
+    if (auto reserve = readReserve(record, *netCurrency, line); !reserve)
+        return reserve;
     return checkArithmetic(record, line);
 }
 

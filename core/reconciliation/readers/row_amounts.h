@@ -39,6 +39,10 @@ private:
     Result<int> signFor(const CsvRecord& record, Role role, std::int64_t written, const SettlementLine& line) const;
     Result<void> readFee(const CsvRecord& record, Currency currency, SettlementLine& line);
     Result<void> readOriginal(const CsvRecord& record, SettlementLine& line);
+    Result<void> readReserve(const CsvRecord& record, Currency currency, SettlementLine& line);
+    std::vector<CellAmount> amountsIn(const CsvRecord& record, const std::vector<int>& columns, Currency currency);
+    bool acceptFee(SettlementLine& line, const Money& fee);
+    Error netMismatch(const CsvRecord& record, const SettlementLine& line);
     Result<void> checkArithmetic(const CsvRecord& record, SettlementLine& line);
 
     const Profile& m_profile;

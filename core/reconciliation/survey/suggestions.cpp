@@ -21,7 +21,7 @@ bool isOneOf(std::string_view role, std::initializer_list<std::string_view> role
 bool isAmountRole(std::string_view role)
 {
     return isOneOf(role, {"gross", "gross_debit", "gross_credit", "original_gross", "net", "net_debit", "net_credit",
-                          "fees", "balance", "payout_amount"});
+                          "fees", "balance", "payout_amount", "reserve", "deductions"});
 }
 
 bool isMostly(std::int64_t cells, const SurveyColumn& column)
@@ -40,7 +40,7 @@ bool contentsAllow(const SurveyColumn& column, std::string_view role)
 {
     if (isAmountRole(role))
         return column.filled == 0 || isMostly(column.numbers, column);
-    if (isOneOf(role, {"event_at", "booking_date", "value_date", "payout_date"}))
+    if (isOneOf(role, {"event_at", "booking_date", "value_date", "payout_date", "reserve_until"}))
         return isMostly(column.dates, column);
     if (role == "event_time")
         return isMostly(column.times, column);

@@ -154,12 +154,14 @@ void keepChoices(Mapping& mapping, const Mapping& before)
 bool isAmountRole(const QString& role)
 {
     return role.startsWith(u"gross"_s) || role == u"net"_s || role == u"net_debit"_s || role == u"net_credit"_s
-           || role == u"original_gross"_s || role == u"fees"_s || role == u"balance"_s || role == u"payout_amount"_s;
+           || role == u"original_gross"_s || role == u"fees"_s || role == u"balance"_s || role == u"payout_amount"_s
+           || role == u"reserve"_s || role == u"deductions"_s;
 }
 
 bool isDateRole(const QString& role)
 {
-    return role == u"event_at"_s || role == u"booking_date"_s || role == u"value_date"_s || role == u"payout_date"_s;
+    return role == u"event_at"_s || role == u"booking_date"_s || role == u"value_date"_s || role == u"payout_date"_s
+           || role == u"reserve_until"_s;
 }
 
 QString meaningKeyOf(const QString& role)

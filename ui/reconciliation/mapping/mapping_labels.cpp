@@ -65,6 +65,10 @@ QVector<Choice> roleChoices()
             {u"fee_direction"_s, Text::tr("Fee debit/credit mark")},
             {u"payout_amount"_s, Text::tr("Payout total")},
             {u"payout_date"_s, Text::tr("Payout date")},
+            {u"trace"_s, Text::tr("Payout trace ID")},
+            {u"reserve"_s, Text::tr("Reserve withheld")},
+            {u"reserve_until"_s, Text::tr("Reserve release date")},
+            {u"deductions"_s, Text::tr("Other deduction")},
             {u"remarks"_s, Text::tr("Remarks")},
             {u"event_zone"_s, Text::tr("Time zone")}};
 }
