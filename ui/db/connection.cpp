@@ -307,14 +307,17 @@ Result<Rows> Connection::readAll(QSqlQuery& statement, const Query& query)
 Result<QVector<Rows>> Connection::runTogether(const QVector<Query>& queries)
 {
     QVector<Rows> all;
-    if (queries.size() == 1) {
+    const bool isDryRun = queries.size() == 1 && queries.front().name.endsWith(u".dry_run"_s);
+    if (queries.size() == 1 && !isDryRun) {
         Result<Rows> one = run(queries.front());
         if (!one)
             return one.error();
         all.append(std::move(one).value());
         return all;
     }
-    if (const Result<void> begun = command(u"begin isolation level repeatable read read only"_s); !begun)
+    if (const Result<void> begun = command(isDryRun ? u"begin read write"_s
+                                                    : u"begin isolation level repeatable read read only"_s);
+        !begun)
         return begun.error();
     for (const Query& query : queries) {
         Result<Rows> one = run(query);
@@ -325,7 +328,7 @@ Result<QVector<Rows>> Connection::runTogether(const QVector<Query>& queries)
         }
         all.append(std::move(one).value());
     }
-    if (const Result<void> ended = command(u"commit"_s); !ended)
+    if (const Result<void> ended = command(isDryRun ? u"rollback"_s : u"commit"_s); !ended)
         return ended.error();
     return all;
 }

@@ -17,7 +17,26 @@ class VoidTest : public QObject {
     std::unique_ptr<ShopBooks> m_shop;
     Wanted m_paid;
 
-    std::string voidFile(const std::string& file) { return m_shop->act("void_settlement", file); }
+    // The request's state, or how its preview differs from what happened until the engine had no work left.
+    std::string voidFile(const std::string& file)
+    {
+        const std::string start = quoted(m_shop->sql("select clock_timestamp()"));
+        std::string state = m_shop->act("void_settlement", file);
+        if (state != "executed")
+            return state;
+        const QJsonObject counts = m_shop->previewed["voids"_L1].toObject();
+        const std::string previewed = previewedEntries() + "; " + std::to_string(counts["cases"_L1].toInt()) + " "
+                                      + std::to_string(counts["outcomes"_L1].toInt());
+        const std::string actual
+            = m_shop->sql(
+                  "select string_agg(purpose || ' ' || minor, ', ' order by minor, purpose) from (select purpose, "
+                  "sum(amount_minor) as minor from tekil.ledger_entry join tekil.account using (account_id) "
+                  "where posted_at > "
+                  + start + " group by purpose) e where minor <> 0")
+              + "; " + count("reconciliation_case where opened_at < " + start + " and resolved_at > " + start) + " "
+              + count("reconciliation_case where state = 'open' and facts ? 'voided' and opened_at > " + start);
+        return previewed == actual ? state : "previewed " + previewed + ", but did " + actual;
+    }
     std::string count(const std::string& table) const { return m_shop->sql("select count(*) from tekil." + table); }
     std::string previewedEntries() const
     {
@@ -100,6 +119,60 @@ private Q_SLOTS:
         QCOMPARE(voidFile(wrong), "executed"s);
         QCOMPARE(m_shop->system() + " " + count("settlement_match") + m_shop->openCases(),
                  "clearing -9700, fees -300 1"s);
+    }
+
+    void thePreviewHasTheCorrectedChargeback()
+    {
+        const std::string wrong = m_shop->report(ShopBooks::row(2, "dispute", m_paid, -6'000, 500, "du_1"));
+        m_shop->report(ShopBooks::row(2, "dispute", m_paid, -2'000, 400, "du_1"));
+        QCOMPARE(voidFile(wrong), "executed"s);
+        QCOMPARE(previewedEntries(), "clearing -4100, fees 100, general 4000"s);
+    }
+
+    void thePreviewHasTheCorrectedAdjustment()
+    {
+        const std::string wrong = m_shop->report(charge(300) + ShopBooks::row(3, "other_adjustment", {}, -900));
+        m_shop->report(charge(300) + ShopBooks::row(3, "other_adjustment", {}, -100));
+        QCOMPARE(voidFile(wrong), "executed"s);
+        QCOMPARE(previewedEntries(), "clearing -800, adjustments 800"s);
+    }
+
+    void anOutcomeThatTheCorrectionConfirmsGetsNoCase()
+    {
+        const Wanted unknown = m_shop->topUp("B", 4'000, "unknown");
+        const std::string wrong = m_shop->report(ShopBooks::row(2, "charge", unknown, 4'000, 900));
+        m_shop->report(ShopBooks::row(2, "charge", unknown, 4'000, 100));
+        QCOMPARE(voidFile(wrong), "executed"s);
+        QCOMPARE(m_shop->openCases(), ""s);
+    }
+
+    void aDepositThatAnotherStatementListsMovesNoMoney()
+    {
+        m_shop->report(charge(300) + payout());
+        const std::string first = m_shop->load(ShopBooks::statementOf("97,00", "po_1000001"));
+        m_shop->load("Booking Date;Value Date;Amount;Currency;Reference;Details\n" + ShopBooks::day() + ";"
+                     + ShopBooks::day() + ";97,00;TRY;B7000001;po_1000001\n");
+        QCOMPARE(voidFile(first), "executed"s);
+        QCOMPARE(previewedEntries() + m_shop->system(), "bank -9700, fees -300"s);
+    }
+
+    void aFileTooLargeForADryRunIsPreviewedFromItsPlan()
+    {
+        std::string rows = charge(300) + ShopBooks::row(2, "dispute", m_paid, -2'000, 500, "du_1");
+        for (int id = 10; id < 2'010; ++id)
+            rows += ShopBooks::row(id, "fee", {}, -1);
+        QCOMPARE(voidFile(m_shop->report(rows)), "executed"s);
+        QCOMPARE(previewedEntries(), "clearing -4800, general 2000, fees 2800"s);
+    }
+
+    void aReadOnlySessionSeesTheRequestedEffect()
+    {
+        const Ask wanted{.kind = "void_settlement", .object = m_shop->report(charge(3'000)), .reasonCode = "other"};
+        m_shop->report(charge(300));
+        m_shop->approved(wanted);
+        must(m_shop->as("ops1").exec("set default_transaction_read_only = on"));
+        m_shop->previewed = m_shop->preview(m_shop->as("ops1"), wanted);
+        QCOMPARE(previewedEntries(), "clearing -2700, fees 2700"s);
     }
 
     void aWrongCorrectionLeavesNoCase()

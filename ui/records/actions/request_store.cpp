@@ -183,10 +183,13 @@ QString evidenceJson(const Attached& evidence)
 
 Query previewQuery(const Wanted& wanted)
 {
-    return statement(sqlActions::preview, {{u":kind"_s, wanted.kind},
-                                           {u":object_id"_s, wanted.objectId},
-                                           {u":amount_minor"_s, orNull(wanted.amountMinor)},
-                                           {u":evidence"_s, textOf(wanted.evidence.beside)}});
+    Query query = statement(sqlActions::preview, {{u":kind"_s, wanted.kind},
+                                                  {u":object_id"_s, wanted.objectId},
+                                                  {u":amount_minor"_s, orNull(wanted.amountMinor)},
+                                                  {u":evidence"_s, textOf(wanted.evidence.beside)}});
+    if (wanted.kind == u"void_settlement"_s)
+        query.name += u".dry_run"_s;
+    return query;
 }
 
 Act requestAct(const Wanted& wanted, const QJsonObject& preview, const QString& what)
