@@ -65,9 +65,11 @@ begin
            paid.currency, null, null, null
      where (is_declined or is_executed) and posted is not null
     union all
-    -- The provider has withdrawn a duplicate that was booked.
-    select 'declined duplicate ' || d.reference, 'adjustment', -coalesce(d.amount_minor, paid.amount_minor), d.currency, null, null, null
-      from report r join tekil.case_report d on d.kind in ('duplicate_charge', 'late_capture') and d.subject = c.subject and d.reference = r.reference
+    -- The provider has withdrawn a duplicate that was booked, or has reinstated it.
+    select 'declined duplicate ' || d.reference, 'adjustment',
+           case when tekil.is_denial(r.facts) then -coalesce(d.amount_minor, paid.amount_minor) else 0 end, d.currency, null, null, null
+      from (select distinct on (1) tekil.charge_reference(c.subject, x.reference) as reference, x.facts from report x order by 1, x.at desc) r
+      join tekil.case_report d on d.kind in ('duplicate_charge', 'late_capture') and d.subject = c.subject and d.reference = r.reference
      where c.kind = 'late_decline' and tekil.is_duplicate(c.subject, r.reference) and exists (select from tekil.case_booking b where b.case_id = d.case_id)
     union all
     -- A response and a line are the same charge if either lacks a reference.

@@ -1,4 +1,4 @@
--- needs: corrections/moved_minor corrections/credited_minor bookings/case_report settlement/files/told_elsewhere
+-- needs: bookings/is_declined_duplicate corrections/moved_minor corrections/credited_minor bookings/case_report settlement/files/told_elsewhere
 -- What the provider charged beside a payment: a second charge of a Completed one, or any charge of a Failed one.
 -- Statuses: due | refunding | refund_unknown | refunded | charged_back | closed (its case was closed without a refund).
 -- is_return_posted: the provider refunded it by itself, and that was posted. obstacle: the code why Tekil cannot refund it.
@@ -65,7 +65,7 @@ begin
                 when j.is_charged_back then 'charged_back'
                 when 'close_case' = any (j.actions) or paid.status = 'Failed' and j.state <> 'open' and (select count(*) from judged) = 1
                      and tekil.moved_minor(paid.operation_id) <= tekil.credited_minor(paid) -- declined, or credited to its account
-                  or exists (select from tekil.case_booking b where b.operation_id = paid.operation_id and b.movement = 'declined duplicate ' || j.reference)
+                  or tekil.is_declined_duplicate(paid.operation_id, j.reference)
                     then 'closed'
                 when j.state = 'open' or exists (select from tekil.case_booking b where b.operation_id = paid.operation_id
                                                     and b.movement like extra_kind || ' %') then 'due'

@@ -119,6 +119,39 @@ private Q_SLOTS:
         QCOMPARE(books().sql("select count(*) from console.inbox"), "0"s);
     }
 
+    void aDeclinedDuplicateCanBeCapturedAgain_data()
+    {
+        QTest::addColumn<bool>("isLate");
+        QTest::newRow("duplicate_charge") << false;
+        QTest::newRow("late_capture") << true;
+    }
+    void aDeclinedDuplicateCanBeCapturedAgain()
+    {
+        QFETCH(bool, isLate);
+        if (isLate) {
+            m_paid = books().topUp("L", 5'000, "unknown");
+            report("declined", "pi_L");
+            report("captured", "pi_L");
+            book("late_capture");
+        }
+        const auto ledger = [this] {
+            return wallet() + books().system() + books().caseOf("late_decline") + " due "
+                   + books().sql(
+                       "select count(*) from tekil.payment p, tekil.extra_charges(p) x where x.status = 'due'");
+        };
+        const std::string without = ledger();
+        report("captured", "pi_again");
+        book(isLate ? "late_capture" : "duplicate_charge");
+        const std::string with = ledger();
+        for (const bool isCaptured : {false, true, false, true}) {
+            const std::string proof = isCaptured ? "captured" : "declined";
+            report(proof, "pi_again");
+            QCOMPARE(book("late_decline"), "executed"s);
+            report(proof, "pi_again"); // a repeat
+            QCOMPARE(ledger(), isCaptured ? with : without);
+        }
+    }
+
     void aDuplicateCanBeDeclinedAfterItsPayment()
     {
         report("captured", "pi_again");
