@@ -97,6 +97,8 @@ void EntryColumns::takeHeader()
         else if (std::ranges::find(m_columns.unknown(), index) != m_columns.unknown().end())
             m_textColumns.push_back(index);
     }
+    const std::string accountName = m_accountColumn < 0 ? std::string() : folded(m_columns.nameAt(m_accountColumn));
+    m_mayBePayer = accountName == "iban" || accountName == "iban no";
 }
 
 void EntryColumns::mark(const CsvRecord& record, SettlementLine& entry) const
@@ -104,6 +106,9 @@ void EntryColumns::mark(const CsvRecord& record, SettlementLine& entry) const
     if (entry.refs.acquirerMerchant.empty()) {
         const std::string own = accountNumberIn(cellAt(record.cells, m_accountColumn));
         entry.marks.account = own.empty() ? m_account : own;
+        // A column named only "IBAN" may be the payer's; see tekil.bank_entry.
+        if (m_mayBePayer && isIbanShaped(own))
+            entry.moreText.append(" ").append(own);
     }
     if (entry.marks.time.empty())
         entry.marks.time = timeIn(cellAt(record.cells, m_timeColumn));

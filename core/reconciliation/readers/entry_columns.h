@@ -20,6 +20,7 @@ private:
     std::string m_account; // of the title
     int m_labelCell = -1; // of an account's label in the last title row, which had no number beside it
     int m_accountColumn = -1, m_timeColumn = -1;
+    bool m_mayBePayer = false; // of the account column
     std::vector<int> m_textColumns;
 };
 

@@ -53,6 +53,8 @@ private Q_SLOTS:
             std::string what, one, other;
             int deposits;
         };
+        const std::string payer = "NL00BANK0417164300";
+        const std::string mapped = "Buchungstag;Betrag;Währung;Verwendungszweck;IBAN\n02.04.2026;75,00;TRY;";
         const std::vector<Pair> pairs{
             {"two formats", mt940(400, "HAVALE"), camt(400), 1},
             {"a table and MT940", mt940(400, "HAVALE"), table("Açıklama;Bakiye", "Havale;475,00"), 1},
@@ -68,13 +70,22 @@ private Q_SLOTS:
              table("Açıklama", "Havale", "Hesap No: 0413-3300915\n"), 2},
             {"IBANs in titles", table("Açıklama", "Havale", "TR12 0006 2000 0000 0003 3009 15\n"),
              table("Açıklama", "Havale", "TR85 0006 2000 0000 0003 3009 16\n"), 2},
+            {"the payer's IBAN", mt940(400, "HAVALE TX770099"), table("Açıklama;IBAN", "TX770099;" + payer), 1},
+            {"the payer's IBAN, mapped", mt940(400, "HAVALE TX770099"), mapped + "TX770099;" + payer + "\n", 1},
+            {"an IBAN and no reference", mt940(400, "HAVALE"), mapped + "HAVALE;" + payer + "\n", 2},
+            {"an IBAN in the title", mt940(400, "TX770099"), table("Açıklama", "TX770099", payer + "\n"), 2},
+            {"payers", table("Açıklama", "Havale Ayşe Demir"), table("Açıklama", "Havale Can Demir"), 2},
+            {"short batch numbers", table("Açıklama", "POS 6600123 parti 1"), table("Açıklama", "POS 6600123 parti 2"),
+             2},
+            {"one reference", table("Açıklama", "POS 6600123"), table("Açıklama", "Kira"), 2},
+            {"a shortened text", table("Açıklama", "Havale Ayşe Demir"), table("Açıklama", "HAVALE AYSE DE"), 1},
             {"times", table("Saat", "09:15"), table("Saat", "16:40"), 2},
             {"balances", table("Bakiye", "475,00"), table("Bakiye", "550,00"), 2},
             {"references", table("Dekont No", "D770012"), table("Dekont No", "D770013"), 2},
             {"references in another column", table("Sorgu No", "8800451"), table("Sorgu No", "8800452"), 2}};
         // Each pair and order has a year of its own, so one database does for all.
         SettlementBooks books;
-        int year = 26;
+        int year = 10;
         const auto moved = [&year](const std::string& text) {
             const QString digits = QString::number(year);
             return QString::fromStdString(text)
@@ -92,6 +103,17 @@ private Q_SLOTS:
                          pair.what + ": " + std::to_string(pair.deposits));
             }
         }
+    }
+
+    void aWholeDayRepeatsItsPartsInAnotherOrder()
+    {
+        SettlementBooks books;
+        books.import(table("Açıklama", "Havale Ayşe"));
+        books.import(table("Açıklama", "Havale Can"));
+        QCOMPARE(books.import(table("Açıklama", "Havale Can\n02.04.2026;;75,00;Kira\n02.04.2026;;75,00;Havale Ayşe"))
+                     .alreadyKnown,
+                 2);
+        QCOMPARE(books.count("open_deposit") + books.complaints(), "3");
     }
 
     void anEntryBesideAKnownOneIsAnother()

@@ -1,4 +1,4 @@
--- needs: settlement/matching/aliased_charge settlement/matching/payment_of_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/consequences/note_open_lines settlement/payouts/note_deposits payments/utc_text
+-- needs: settlement/payouts/entry_occurrences settlement/matching/aliased_charge settlement/matching/payment_of_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/consequences/note_open_lines settlement/payouts/note_deposits payments/utc_text
 -- Stores one batch of a file's lines, each with the payment or refund that its references name by key, matches them, and
 -- notes what is open. A line that is known, by its key and occurrence, is not stored again; where it says something else
 -- than it did, that is noted and nothing is overwritten. Returns what it came to, in numbers; of known lines, which files told
@@ -40,6 +40,9 @@ begin
           left join lateral (select x.line_key, x.occurrence, x.line_hash from tekil.settlement_line x
                               where x.provider_id = provider and x.line_key = (g.extra ->> 'key')::uuid
                                 and x.occurrence = (g.extra ->> 'occurrence')::int offset 0) l on true;
+    end if;
+    if 'entry' = any (kinds) then
+        occurrences := tekil.entry_occurrences(file, provider, line_keys, occurrences, texts);
     end if;
     if cardinality(waiting) > 0 then
         return query select * from tekil.give_way(file, array(

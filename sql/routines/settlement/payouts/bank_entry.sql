@@ -7,7 +7,12 @@ create or replace view tekil.bank_entry as
            upper(left(ltrim(substring(l.other_refs ->> 'bank' from '.*[0-9].*'), '0'), 16) collate "C") as reference,
            length(l.other_refs ->> 'bank') >= 6 as has_long_reference,
            l.merchant_ref, l.provider_ref, l.original_ref, l.other_refs ->> 'endToEnd' as end_to_end,
-           array(select w.word from tekil.deposit_word w where w.line_id = d.line_id) as words
+           array(select w.word from tekil.deposit_word w where w.line_id = d.line_id) as words, d.text_marks,
+           -- A table's IBAN column may hold the payer's account. The reader adds an unmapped one to the text.
+           coalesce(d.stated_account, d.account) ~ '^[A-Z]{2}[0-9]{2}.{11}'
+               and (select f.format = 'csv' from tekil.settlement_file f where f.file_id = d.file_id)
+               and (d.stated_account is null or exists (select from tekil.deposit_word w
+                                                         where w.word = md5(d.stated_account)::uuid and w.line_id = d.line_id)) as may_be_payer
       from tekil.deposit d
      cross join lateral (select * from tekil.settlement_line x where x.line_id = d.line_id offset 0) l;
 revoke all on tekil.bank_entry from public;

@@ -1,4 +1,4 @@
--- needs: settlement/payouts/bank_entry settlement/payouts/same_account
+-- needs: settlement/payouts/texts_differ settlement/payouts/bank_entry settlement/payouts/same_account
 -- Whether two bank entries of one amount are the same: -1 if they are not, 0 if nothing shows it, and above zero the strength of the
 -- evidence. Formats differ in their references, times and texts, so a difference in those counts in full only within one profile.
 create or replace function tekil.entry_likeness(one tekil.bank_entry, other tekil.bank_entry) returns int
@@ -18,10 +18,13 @@ begin
     if (one.file_id, one.member_no) = (other.file_id, other.member_no) or same_provider and one.line_key = other.line_key
        or other.line_id = any (one.distinct_from) or one.line_id = any (other.distinct_from)
        or one.booked_on <> other.booked_on and (same_profile or one.came_on <> other.came_on)
-       or same_profile and (not same_reference or one.booked_time <> other.booked_time) then
+       or same_profile and (not same_reference or one.booked_time <> other.booked_time or tekil.texts_differ(one.text_marks, other.text_marks)) then
         return -1;
     end if;
     same_account := tekil.same_account(one.account, other.account);
+    if not same_account and shares_words and one.may_be_payer <> other.may_be_payer then
+        same_account := null;
+    end if;
     other_text := not (one.words <@ other.words or other.words <@ one.words) and (same_profile or not shares_words);
     return case
         -- Some banks write the day or a batch where others have a reference.

@@ -1,4 +1,4 @@
--- needs: settlement/files/learn_sizes settlement/payouts/reference_words settlement/payouts/account_name settlement/payouts/count_deposits settlement/payouts/reversed_deposits
+-- needs: settlement/payouts/text_marks settlement/files/learn_sizes settlement/payouts/reference_words settlement/payouts/account_name settlement/payouts/count_deposits settlement/payouts/reversed_deposits
 -- Stores which of these lines are booked deposits or debits of a bank account, with the words of their texts. Texts and marks are given by
 -- the records' numbers in the lines' file. `known_ids` are the lines of the same batch that another file has stored.
 -- An entry's name is made of its day, its money and the bank's own reference; of its account too where that reference is short, and where
@@ -27,6 +27,7 @@ begin
                md5(concat_ws(' ', case when length(r.reference) >= 6 then r.reference
                                        else a.account || '/' || coalesce(r.reference, l.line_key::text) end,
                              l.amount_minor, l.currency, coalesce(l.booking_date, l.value_date)))::uuid as name, g.marks,
+               case when r.reference is null and g.marks -> 'balance' is null then tekil.text_marks(g.words) end as text_marks,
                coalesce(width_bucket(l.record_no, (select x.starts from members x)), 1) as member_no
           from unnest(line_ids) as i (line_id)
           cross join lateral (select * from tekil.settlement_line x where x.line_id = i.line_id offset 0) l
@@ -41,9 +42,10 @@ begin
            and coalesce(l.value_date, l.booking_date) is not null),
     kept as (
         insert into tekil.deposit (line_id, file_id, account, amount_minor, currency, came_on, name, source, place, is_counted, member_no,
-                                   stated_account, booked_time, balance_minor, opening_minor, distinct_from)
+                                   stated_account, booked_time, balance_minor, opening_minor, distinct_from, text_marks)
         select t.line_id, t.file_id, t.account, t.amount_minor, t.currency, t.came_on, t.name, t.source, 0, false, t.member_no,
-               t.marks ->> 'account', t.marks ->> 'time', (t.marks ->> 'balance')::bigint, (t.marks ->> 'opening')::bigint, k.ids
+               t.marks ->> 'account', t.marks ->> 'time', (t.marks ->> 'balance')::bigint, (t.marks ->> 'opening')::bigint, k.ids,
+               t.text_marks
           from told t left join known k on (k.amount_minor, k.came_on) = (t.amount_minor, t.came_on) order by t.line_id)
     insert into tekil.deposit_word (word, line_id, imported_with)
     select distinct md5(w.word)::uuid, t.line_id, t.file_id from told t cross join lateral unnest(tekil.reference_words(t.words)) w (word);
