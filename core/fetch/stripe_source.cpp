@@ -15,8 +15,8 @@ constexpr const char* kBalanceHeader
       "charge_id,payment_intent_id,payment_metadata[operation_id],payment_metadata[order_id],customer_facing_amount,"
       "customer_facing_currency,automatic_payout_id,automatic_payout_effective_at_utc\n";
 constexpr const char* kPayoutsHeader = "payout_id,effective_at_utc,currency,gross,reporting_category,"
-                                       "balance_transaction_id,payout_expected_arrival_date,payout_status\n";
-constexpr std::int64_t kPayoutWatchDays = 30; // a paid payout can still fail
+                                       "balance_transaction_id,payout_expected_arrival_date,payout_status,trace_id\n";
+constexpr std::int64_t kPayoutWatchDays = 30; // a paid payout can still fail, or get its trace id
 constexpr int kMostPayoutPages = 1'000;
 
 std::optional<std::int64_t> wholeOf(const JsonValue& object, std::string_view name)
@@ -82,7 +82,7 @@ std::string payoutRow(const JsonValue& payout)
 {
     return csvRow({payout.textOf("id"), timeCell(payout, "created"), payout.textOf("currency"),
                    amountCell(payout, "amount"), "payout", referenceOf(payout.at("balance_transaction")),
-                   timeCell(payout, "arrival_date"), payout.textOf("status")});
+                   timeCell(payout, "arrival_date"), payout.textOf("status"), payout.at("trace_id").textOf("value")});
 }
 
 // Only the object of a dispute or a refund names its payment, so it is retrieved if the list has not expanded it.

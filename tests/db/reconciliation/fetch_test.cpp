@@ -47,11 +47,12 @@ class FetchStepTest : public QObject {
         json.number("amount", amount).number("fee", fee).number("net", amount - fee).member("status", "pending");
         return json.number("created", (m_today - daysAgo) * fetch::kDaySeconds).raw("source", source).take();
     }
-    std::string payout(const std::string& status) const
+    std::string payout(const std::string& status, const std::string& trace = "null") const
     {
         JsonWriter json;
         json.member("id", "po_1").member("status", status).member("currency", "eur").number("amount", 975);
         json.number("created", m_today * fetch::kDaySeconds).number("arrival_date", m_today * fetch::kDaySeconds);
+        json.raw("trace_id", trace);
         return json.member("balance_transaction", "txn_po").member("reconciliation_status", "completed").take();
     }
     static std::string iyzicoRow(const std::string& item, const std::string& members)
@@ -167,6 +168,19 @@ private Q_SLOTS:
         QCOMPARE(sql("select string_agg(names[1] || ' ' || amount_minor, ', ') from tekil.payout"), "po_1 975"s);
         QCOMPARE(m_books->count("payout_line"), "2"s);
         QCOMPARE(m_books->cases(), "unexpected_charge"s);
+    }
+
+    void aPayoutArrivesByATraceIdThatStripeAddsLater()
+    {
+        addProvider("stripe");
+        m_payouts = {payout("paid", R"({"status":"pending","value":null})")};
+        m_books->import("Booking Date;Amount;Currency;Details\n" + fetch::dateOf(m_today)
+                        + ";9,75;EUR;STRIPE 4QX81TRC7\n");
+        fetchNow();
+        QCOMPARE(m_books->count("payout_arrival"), "0"s);
+        m_payouts = {payout("paid", R"({"status":"supported","value":"4QX81TRC7"})")};
+        fetchNow();
+        QCOMPARE(sql("select reference || ' ' || state from console.payout") + m_books->cases(), "po_1 arrived"s);
     }
 
     void aPayoutIsNotLinkedToLinesWithAnotherSum()

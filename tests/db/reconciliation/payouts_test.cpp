@@ -26,7 +26,8 @@ private Q_SLOTS:
     void whatStatementsDoNotTellHasNotArrivedUntilItDoes();
     void statementsOfAnotherTimeProveNothing();
     void aMerchantNumberItsDayAndItsMoneyAreEnough();
-    void aDepositWithoutANameIsTheOnlySumThatFits();
+    void aDepositIsTheOnlySumThatFits();
+    void anEqualAmountAndDayAreOnlyProposed();
     void whereTwoSumsFitBothAreProposed();
     void moneyAloneIsOnlyProposed();
     void oneDepositIsNeverTwoPayouts();
@@ -146,14 +147,22 @@ void PayoutsTest::aMerchantNumberItsDayAndItsMoneyAreEnough()
         std::string("0001234567 2026-03-06, 7654321 2026-03-09"));
 }
 
-void PayoutsTest::aDepositWithoutANameIsTheOnlySumThatFits()
+void PayoutsTest::anEqualAmountAndDayAreOnlyProposed()
+{
+    m_books->import(posExtract(*m_books, {{"1234567", "454360", 9'800}}));
+    m_books->import(statementOf({{"06.03.2026", "Rent for March", 9'800}}));
+    QCOMPARE(m_books->apply(), std::string());
+    QCOMPARE(proposals(), std::string("R13 9800 of 1"));
+}
+
+void PayoutsTest::aDepositIsTheOnlySumThatFits()
 {
     m_books->import(posExtract(
         *m_books, {{"1234567", "454360", 9'800}, {"1234567", "545616", 18'500}, {"1234567", "979202", 3'900}}));
-    m_books->import(
-        statementOf({{"06.03.2026", "POS", 13'700}, {"06.03.2026", "POS", 18'500}})); // Visa and Troy together
+    m_books->import(statementOf(
+        {{"06.03.2026", "POS 1234567", 13'700}, {"09.03.2026", "POS 1234567", 18'500}})); // Visa and Troy together
     QCOMPARE(m_books->apply(), std::string("3 payout_arrived"));
-    QCOMPARE(payouts(), std::string("3900 arrived R12, 9800 arrived R12, 18500 arrived R12"));
+    QCOMPARE(payouts(), std::string("3900 arrived R12, 9800 arrived R12, 18500 arrived R11"));
 }
 
 void PayoutsTest::whereTwoSumsFitBothAreProposed()

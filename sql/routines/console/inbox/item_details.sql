@@ -1,4 +1,4 @@
--- needs: console/reconciliation/due_day console/reconciliation/reconciliation_case console/payments/unknown_payment bulk/payment_request console/days/business_zone
+-- needs: console/reconciliation/banking_day console/reconciliation/due_day console/reconciliation/reconciliation_case console/payments/unknown_payment bulk/payment_request console/days/business_zone
 -- What console.inbox shows of one item beyond tekil.waiting_item. `role` can act on it, and request_id is the open request about it.
 -- The rest is about status inquiries: how many there were, the last, the next, and whether one is under way.
 create function console.item_details(item_kind text, item text, out deadline_us bigint, out role text, out request_id uuid,
@@ -48,7 +48,7 @@ begin
         deadline := (select (c.due_on::date + time '23:59:59') at time zone console.business_zone()
                        from console.reconciliation_case c where c.case_id = item::bigint);
     when 'payout' then
-        deadline := (select (console.due_day(p.pays_on, 3) + time '23:59:59') at time zone console.business_zone()
+        deadline := (select (console.due_day(console.banking_day(p.pays_on), 3) + time '23:59:59') at time zone console.business_zone()
                        from tekil.payout p where p.payout_id = id);
     when 'file' then
         request_id := (select q.request_id from tekil.action_request q

@@ -173,6 +173,14 @@ begin
     if 'entry' = any (kinds) then
         perform tekil.note_deposits(added, met, records, texts, extras);
     end if;
+    insert into tekil.payout_trace (file_id, reference, trace)
+    select distinct file, r.reference, g.refs ->> 'trace'
+      from (select x.kind, x.provider_ref, x.refs::jsonb as refs from unnest(kinds, provider_refs, other_refs) as x (kind, provider_ref, refs)
+             where x.refs like '%"trace":%' offset 0) g
+     cross join lateral (select coalesce(g.refs ->> 'payout', case g.kind when 'payout' then coalesce(g.provider_ref, g.refs ->> 'modification') end)
+                                as reference) r
+     where r.reference is not null and g.refs ? 'trace'
+    on conflict do nothing;
     if is_transactions then
         insert into tekil.payout_line (file_id, line_id, provider_id, reference, pays_on)
         select file, l.line_id, provider, g.other_refs::jsonb ->> 'payout', g.pays_on

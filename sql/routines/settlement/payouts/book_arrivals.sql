@@ -1,4 +1,4 @@
--- needs: settlement/payouts/payout_fit settlement/payouts/awaited_payout settlement/payouts/follow_payouts settlement/payouts/open_payout_cases
+-- needs: settlement/payouts/payout_fit settlement/payouts/payout_standing settlement/payouts/follow_payouts settlement/payouts/open_payout_cases
 -- Writes that payouts, or the rest of them, have arrived with deposits. The money goes to the payouts in their order, what is left over to
 -- the last; where that is not what was paid out, it is a case. What is whole now is explained. The caller has locked the payouts.
 -- Returns what each came to: payout_arrived, payout_short or payout_over.
@@ -15,11 +15,12 @@ begin
         insert into tekil.deposit_arrival (line_id, arrival_id)
         select d.line_id, m.arrival_id from made m cross join lateral unnest(m.deposits) d (line_id)),
     shared as (
-        select m.arrival_id, m.rule, p.payout_id, p.amount_minor,
+        select m.arrival_id, m.rule, p.payout_id, p.awaited_minor as amount_minor,
                (select sum(d.amount_minor) from tekil.deposit d where d.line_id = any (m.deposits))
-                   - sum(p.amount_minor) over (partition by m.arrival_id order by p.payout_id) + p.amount_minor as left_over,
-               row_number() over (partition by m.arrival_id order by p.payout_id desc) = 1 as is_last
-          from made m join tekil.awaited_payout p on p.payout_id = any (m.payouts))
+                   - sum(p.awaited_minor) over in_turn + p.awaited_minor as left_over,
+               lead(p.payout_id) over in_turn is null as is_last
+          from made m join tekil.payout_standing p on p.payout_id = any (m.payouts)
+        window in_turn as (partition by m.arrival_id order by p.awaited_minor > 0, p.payout_id))
     insert into tekil.payout_arrival (payout_id, part, arrival_id, arrived_minor, rule, made_by, at)
     select s.payout_id, (select coalesce(max(a.part), 0) + 1 from tekil.payout_arrival a where a.payout_id = s.payout_id), s.arrival_id,
            case when s.amount_minor < 0 then s.amount_minor -- a debit fits exactly

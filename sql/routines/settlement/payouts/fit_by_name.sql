@@ -1,4 +1,4 @@
--- needs: settlement/payouts/payout_fit settlement/payouts/open_payout settlement/payouts/open_deposit settlement/payouts/reference_words settlement/payouts/names_in_deposit console/reconciliation/due_day
+-- needs: console/reconciliation/banking_day settlement/payouts/payout_fit settlement/payouts/open_payout settlement/payouts/open_deposit settlement/payouts/reference_words settlement/payouts/names_in_deposit console/reconciliation/due_day
 -- Deposits whose text names payouts by a reference that is long enough to be no chance. Of the same money, one is the other.
 -- Else one deposit may be several payouts, or several deposits one payout. What is missing then may still come: it is a case
 -- once the third business day is over, and what comes later joins it, up to what is missing. Other money by a name that several
@@ -26,7 +26,7 @@ begin
          group by w.words having count(distinct p.payout_id) > 1),
     named as materialized (
         select p.payout_id, d.line_id, p.amount_minor = d.amount_minor as is_equal, abs(d.came_on - p.pays_on) as apart, p.is_rest,
-               p.amount_minor as paid, d.amount_minor as came, console.due_day(p.pays_on, 3) < current_date as is_late,
+               p.amount_minor as paid, d.amount_minor as came, console.due_day(console.banking_day(p.pays_on), 3) < current_date as is_late,
                bool_or(n.words not in (select s.words from shared s)) as is_own
           from expected p
           join names n on n.payout_id = p.payout_id

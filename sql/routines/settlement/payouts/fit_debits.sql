@@ -1,4 +1,4 @@
--- needs: settlement/payouts/payout_fit settlement/payouts/awaited_payout settlement/payouts/open_debit settlement/payouts/names_in_deposit console/reconciliation/due_day
+-- needs: console/reconciliation/banking_day settlement/payouts/payout_fit settlement/payouts/awaited_payout settlement/payouts/open_debit settlement/payouts/names_in_deposit console/reconciliation/due_day
 -- Bank debits of exactly the amount that a negative or a returned payout awaits. One is sure if its text has the payout's reference, or the
 -- merchant number within three business days, and the two are each other's nearest. The amount alone is only proposed.
 create or replace function tekil.fit_debits(payout_ids uuid[]) returns setof tekil.payout_fit
@@ -13,7 +13,7 @@ begin
     with pairs as materialized (
         select p.payout_id, d.line_id, abs(d.came_on - p.pays_on) as apart,
                tekil.names_in_deposit(d.line_id, p.names)
-                   or d.came_on between p.pays_on and console.due_day(p.pays_on, 3)
+                   or d.came_on between p.pays_on and console.due_day(console.banking_day(p.pays_on), 3)
                       and tekil.names_in_deposit(d.line_id, array[p.merchant_no]) as is_named
           from tekil.awaited_payout p
          cross join lateral (select * from tekil.open_debit o

@@ -1,6 +1,6 @@
 -- needs: settlement/payouts/payout_sums settlement/payouts/merge_payouts settlement/payouts/change_payout settlement/payouts/offset_payouts settlement/payouts/fail_payouts settlement/withdrawals/return_failed_payouts
--- Applies what a file says of the payouts of other files, once it takes effect: more lines, deductions and failures. Lines that belong to
--- such a payout have none of their own. It runs as the owner: an engine changes no amounts.
+-- Applies what a file says of the payouts of other files, once it takes effect: more lines, deductions, trace ids and failures. Lines that
+-- belong to such a payout have none of their own. It runs as the owner: an engine changes no amounts.
 create or replace function tekil.grow_payouts(file_id bigint) returns void
     language plpgsql security definer
     set search_path = pg_catalog
@@ -24,6 +24,11 @@ begin
         end loop;
         perform tekil.offset_payouts(file.file_id);
     end if;
+    update tekil.payout p set next_at = clock_timestamp()
+     where p.payout_id in (select o.payout_id from tekil.payout o
+                            where o.provider_id = file.provider_id and o.next_at > clock_timestamp()
+                              and o.names && array(select t.reference from tekil.payout_trace t where t.file_id = file.file_id)
+                            order by o.payout_id for no key update);
     perform tekil.fail_payouts(file.provider_id);
     perform tekil.return_failed_payouts(file);
 end

@@ -10,6 +10,8 @@ as $$
                       from tekil.deposit d where d.file_id = look_for_payouts.file_id) t
               join tekil.payout o on o.pays_on between t.first_on - 90 and t.last_on
              where o.next_at > clock_timestamp()
+                -- The statement may have the commission that explains the excess.
+                or o.payout_id in (select c.subject from tekil.reconciliation_case c where c.kind = 'payout_over' and c.state = 'open')
              order by o.payout_id for no key update of o) o
      where p.payout_id = o.payout_id
 $$;

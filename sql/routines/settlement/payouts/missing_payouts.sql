@@ -1,4 +1,4 @@
--- needs: settlement/payouts/awaited_payout settlement/payouts/statement_cover console/reconciliation/due_day
+-- needs: console/reconciliation/banking_day settlement/payouts/awaited_payout settlement/payouts/statement_cover console/reconciliation/due_day
 -- Which of these payouts have not arrived, by what statements say: those of every account to which this provider's payouts of that currency
 -- have come (the latest twenty: accounts change), or of the only account there is, tell of its day, and go on without a gap beyond the
 -- third business day.
@@ -22,7 +22,7 @@ begin
     end if;
     return array(
         with days as materialized (
-            select d.pays_on, console.due_day(d.pays_on, 3) as until
+            select d.pays_on, console.due_day(console.banking_day(d.pays_on), 3) as until
               from (select distinct p.pays_on from tekil.payout p where p.payout_id = any (late)) d),
         cover as materialized (select * from tekil.statement_cover((select min(d.pays_on) from days d))),
         paid as materialized (

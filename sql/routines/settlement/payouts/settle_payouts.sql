@@ -1,4 +1,4 @@
--- needs: settlement/files/settlement_count settlement/payouts/fit_by_name settlement/payouts/fit_by_day settlement/payouts/fit_by_sum settlement/payouts/fit_debits settlement/payouts/book_arrivals settlement/payouts/follow_payouts settlement/payouts/missing_payouts settlement/payouts/open_payout_cases console/reconciliation/due_day
+-- needs: settlement/payouts/fit_by_net console/reconciliation/banking_day settlement/files/settlement_count settlement/payouts/fit_by_name settlement/payouts/fit_by_day settlement/payouts/fit_by_sum settlement/payouts/fit_debits settlement/payouts/book_arrivals settlement/payouts/follow_payouts settlement/payouts/missing_payouts settlement/payouts/open_payout_cases console/reconciliation/due_day
 -- Looks on bank accounts for the payouts that are due to be looked for, by the rules in their order, in one transaction.
 -- What only may be the same is proposed. What has not come three business days later is a case: of a part at once, of the whole where
 -- statements say so. Returns what it came to, in numbers.
@@ -29,13 +29,18 @@ begin
              where p.next_at is not null and f.consequences <> 'held'
                and exists (select from due d where d.currency = p.currency and d.pays_on between p.pays_on - 7 and p.pays_on + 7)
              order by p.payout_id for no key update of p) t;
-    for step in 1 .. 4 loop
+    -- Step 0 precedes the match by name, which would take a gross deposit for an overpayment.
+    for step in 0 .. 5 loop
         loop
             exit when cardinality(left_over) = 0;
-            fits := case step when 1 then array(select f from tekil.fit_by_name(left_over) f)
+            fits := case step when 0 then array(select f from tekil.fit_by_net(array(
+                                  select p.payout_id from tekil.payout p where p.payout_id = any (left_over) and p.names <> '{}')) f
+                                   where exists (select from tekil.deposit d where d.line_id = any (f.deposits) and d.amount_minor < 0))
+                              when 1 then array(select f from tekil.fit_by_name(left_over) f)
                               when 2 then array(select f from tekil.fit_by_day(left_over) f)
                               when 3 then array(select f from tekil.fit_by_sum(left_over) f)
-                              else array(select f from tekil.fit_debits(left_over) f) end;
+                              when 4 then array(select f from tekil.fit_debits(left_over) f)
+                              else array(select f from tekil.fit_by_net(left_over) f) end;
             -- What people have refused stays refused.
             fits := array(select f from unnest(fits) f
                            where not exists (select from tekil.settlement_proposal r
@@ -63,7 +68,7 @@ begin
              where s.payout_id = any (begun) and s.missing_minor <> 0
                and not exists (select from tekil.reconciliation_case c
                                 where c.kind = s.outcome and c.subject = s.payout_id and c.state = 'open')
-               and (s.missing_minor < 0 or console.due_day(p.pays_on, 3) < current_date)), instance);
+               and (s.missing_minor < 0 or console.due_day(console.banking_day(p.pays_on), 3) < current_date)), instance);
         -- A statement's import lets them be looked for at once.
         update tekil.payout p set next_at = moment + greatest(interval '10 minutes', (current_date - p.pays_on) * interval '15 minutes')
          where p.payout_id = any (left_over) and p.payout_id <> all (begun);

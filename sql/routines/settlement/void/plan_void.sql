@@ -1,4 +1,4 @@
--- needs: settlement/void/line_heirs clearing/clearing_id
+-- needs: settlement/payouts/applied_trace settlement/payouts/names_in_deposit settlement/void/line_heirs clearing/clearing_id
 -- What voiding a file takes back. Its preview and its execution both start from this plan.
 --   lines         the file's lines, less those that another file inherits unchanged
 --   siblings      lines of other files that counted as repeats of these, or as second charges beside them
@@ -68,7 +68,14 @@ begin
                                   and f.consequences <> 'held')
          order by 1);
     plan.arrivals := array(select a.arrival_id from tekil.payout_arrival a where a.payout_id = any (plan.dropped)
-                           union select a.arrival_id from unnest(plan.lines) i (line_id) join tekil.deposit_arrival a using (line_id));
+                           union select a.arrival_id from unnest(plan.lines) i (line_id) join tekil.deposit_arrival a using (line_id)
+                           union -- matches by a trace id that only this file has
+                           select a.arrival_id from tekil.applied_trace t
+                             join tekil.payout p on p.provider_id = t.provider_id and p.names[1] = t.reference
+                             join tekil.payout_arrival a using (payout_id) join tekil.deposit_arrival d using (arrival_id)
+                            where t.file_id = file.file_id and a.made_by like 'engine %' and tekil.names_in_deposit(d.line_id, array[t.trace])
+                              and not exists (select from tekil.applied_trace o where o.file_id <> t.file_id
+                                                 and (o.provider_id, o.reference, o.trace) = (t.provider_id, t.reference, t.trace)));
     plan.reopened := array(select unnest(plan.dropped)
                            union select a.payout_id from tekil.payout_arrival a where a.arrival_id = any (plan.arrivals) order by 1);
     plan.postings := array(
