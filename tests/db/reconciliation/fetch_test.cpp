@@ -175,7 +175,8 @@ private Q_SLOTS:
         addProvider("stripe");
         m_payouts = {payout("paid", R"({"status":"pending","value":null})")};
         m_books->import("Booking Date;Amount;Currency;Details\n" + fetch::dateOf(m_today)
-                        + ";9,75;EUR;STRIPE 4QX81TRC7\n");
+                            + ";9,75;EUR;STRIPE 4QX81TRC7\n",
+                        {.provider = "psp"});
         fetchNow();
         QCOMPARE(m_books->count("payout_arrival"), "0"s);
         m_payouts = {payout("paid", R"({"status":"supported","value":"4QX81TRC7"})")};

@@ -21,6 +21,7 @@ begin
          where c.state = 'open' and c.kind <> 'debt'
            and (c.provider_id = file.provider_id or c.kind = 'suspense' or c.case_id = any (plan.cases) or c.subject = any (plan.reopened)));
     outcomes := tekil.apply_void(file, plan, request, 'request ' || request, request);
+    set constraints tekil.follow_suspense immediate; -- it resolves cases at commit
     cases := (select count(*) from tekil.reconciliation_case c where c.case_id = any (open_cases) and c.state <> 'open');
     select jsonb_agg(x) into entries
       from (select case when a.kind <> 'system' then a.account_id end as account_id, a.purpose, sum(e.amount_minor) as minor, a.currency
