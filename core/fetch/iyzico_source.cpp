@@ -10,7 +10,8 @@ namespace {
 
 constexpr const char* kIyzicoHeader
     = "transactionDate,transactionType,paymentId,paymentTxId,conversationId,paidPrice,transactionCurrency,"
-      "iyziCommissionFee,iyziCommissionRateAmount,merchantPayoutAmount,settlementCurrency,installment,authCode\n";
+      "iyziCommissionFee,iyziCommissionRateAmount,merchantPayoutAmount,settlementCurrency,installment,authCode,"
+      "blockageRateAmountMerchant,blockageResolvedDate\n";
 constexpr std::size_t kRowsPerStep = 10'000;
 constexpr int kPriceDecimals = 8;
 
@@ -40,12 +41,39 @@ std::string_view grossOf(const JsonValue& row)
     return row.textOf(isPart ? "price" : "paidPrice");
 }
 
+// The daily list may omit the blockage. It is then what the payout lacks after the stated fees.
+std::string reserveOf(const JsonValue& row)
+{
+    if (const std::string_view stated = row.textOf("blockageRateAmountMerchant"); !stated.empty())
+        return std::string(stated);
+    const auto unitsOf = [](std::string_view text) {
+        text.remove_prefix(text.starts_with('-') ? 1 : 0);
+        return minorFromDecimal(text.empty() ? "0" : text, kPriceDecimals);
+    };
+    const std::string_view settled = row.textOf("settlementCurrency");
+    const auto gross = unitsOf(grossOf(row)), shared = unitsOf(row.textOf("subMerchantPayoutAmount"));
+    if (!gross || !shared || *shared != 0 || (!settled.empty() && settled != row.textOf("transactionCurrency"))
+        || row.textOf("merchantPayoutAmount").empty()
+        || (row.textOf("iyzicoFee").empty() && row.textOf("iyzicoCommission").empty()))
+        return {};
+    std::int64_t left = *gross;
+    for (const char* name : {"iyzicoFee", "iyzicoCommission", "merchantPayoutAmount"}) {
+        const auto part = unitsOf(row.textOf(name));
+        if (!part || *part < 0 || *part > left)
+            return {};
+        left -= *part;
+    }
+    constexpr std::int64_t kRounding = 1'000'000; // 0.01
+    return left > kRounding ? decimalFromMinor(left, kPriceDecimals) : std::string();
+}
+
 std::string transactionRow(const JsonValue& row, const std::string& type)
 {
     return csvRow({row.textOf("transactionDate"), type, row.textOf("paymentId"), row.textOf("paymentTxId"),
                    row.textOf("conversationId"), grossOf(row), row.textOf("transactionCurrency"),
                    row.textOf("iyzicoFee"), row.textOf("iyzicoCommission"), row.textOf("merchantPayoutAmount"),
-                   row.textOf("settlementCurrency"), row.textOf("installment"), row.textOf("authCode")});
+                   row.textOf("settlementCurrency"), row.textOf("installment"), row.textOf("authCode"), reserveOf(row),
+                   row.textOf("blockageResolvedDate")});
 }
 
 // Like the SDK, it sends and signs an empty object.

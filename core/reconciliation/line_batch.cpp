@@ -31,8 +31,9 @@ std::pair<std::optional<Money>, bool> amountOf(const SettlementLine& line)
     if (line.original)
         return {line.original, false};
     if (!line.gross && line.net && line.fee)
-        if (const auto sum = line.net->plus(*line.fee))
-            return {*sum, true};
+        if (const auto kept = line.fee->plus(Money(line.reserveMinor, line.fee->currency())))
+            if (const auto sum = line.net->plus(*kept))
+                return {*sum, true};
     return {moneyOf(line), false};
 }
 

@@ -34,6 +34,24 @@ bool applyFee(SettlementLine& line, const Money& fee, std::int64_t roundingMinor
     return true;
 }
 
+// Without a stated fee, the fee is what the net amount lacks. A net amount of zero may only mean "not paid out yet",
+// and a positive one beside a negative gross amount has lost its sign.
+void deriveFee(SettlementLine& line)
+{
+    const Money gross = line.gross.value(), net = line.net.value();
+    if (line.kind == LineKind::Entry || line.kind == LineKind::Payout || gross.minor() == 0
+        || (net.minor() == 0 && line.reserveMinor == 0) || (gross.minor() < 0 && net.minor() > 0))
+        return;
+    auto fee = gapAfter(line, Money(line.reserveMinor, net.currency()));
+    if (fee && gross.minor() > 0 ? fee->minor() < 0 : gross == net) { // the net amount still includes the reserve
+        line.reserveMinor = 0;
+        fee = gross.minus(net);
+    }
+    line.isFeeDerived = fee && fee->minor() != 0;
+    if (line.isFeeDerived)
+        line.fee = *fee;
+}
+
 // The columns of the first combination of cells that `fits` when added to the fee, in the fee's direction.
 template <class Fits>
 std::vector<int> findAddends(const Money& fee, const std::vector<CellAmount>& cells, const Fits& fits)
@@ -233,9 +251,14 @@ Result<void> RowAmounts::readFee(const CsvRecord& record, Currency currency, Set
 Result<void> RowAmounts::readOriginal(const CsvRecord& record, SettlementLine& line)
 {
     const int column = m_columns.indexOf(Role::OriginalGross, record.cells);
-    if (isBlank(cellAt(record.cells, column)) || isBlank(m_columns.of(Role::OriginalCurrency, record.cells))
-        || !line.gross || !isOfCustomer(line.kind))
+    if (!line.gross || !isOfCustomer(line.kind))
         return {};
+    if (isBlank(cellAt(record.cells, column)) || isBlank(m_columns.of(Role::OriginalCurrency, record.cells))) {
+        // A source may leave these cells empty on a dispute, so another export would not help.
+        line.mayBeConverted = !m_profile.columns[static_cast<std::size_t>(Role::OriginalGross)].empty()
+                              && (column < 0 || line.kind == LineKind::Sale);
+        return {};
+    }
     const auto currency = currencyAt(Role::OriginalCurrency, record, line.gross->currency());
     if (!currency)
         return currency.error();
@@ -253,16 +276,17 @@ Result<void> RowAmounts::readOriginal(const CsvRecord& record, SettlementLine& l
 Result<void> RowAmounts::readReserve(const CsvRecord& record, Currency currency, SettlementLine& line)
 {
     const int column = m_columns.indexOf(Role::Reserve, record.cells);
-    if (isBlank(cellAt(record.cells, column)) || !line.gross || !isOfCustomer(line.kind))
+    if (isBlank(cellAt(record.cells, column)) || !moneyOf(line) || !isOfCustomer(line.kind))
         return {};
     std::int64_t rest = 0;
     const auto written = m_cells.amount(record, column, currency, &rest);
     if (!written)
         return written.error();
-    line.reserveMinor = (written->minor() < 0) == (line.gross->minor() < 0) ? written->minor() : -written->minor();
+    line.reserveMinor = (written->minor() < 0) == (moneyOf(line).value().minor() < 0) ? written->minor()
+                                                                                      : -written->minor();
     if (line.net || line.reserveMinor == 0)
         return {};
-    const auto afterFee = line.gross->minus(line.fee.value_or(Money(0, currency)));
+    const auto afterFee = line.gross.value().minus(line.fee.value_or(Money(0, currency)));
     if (const auto net = afterFee ? afterFee->minus(Money(line.reserveMinor, currency)) : afterFee) {
         line.net = *net;
         line.isNetDerived = true;
@@ -307,6 +331,17 @@ Error RowAmounts::netMismatch(const CsvRecord& record, const SettlementLine& lin
 {
     const Money gross = line.gross.value(), fee = line.fee.value(), net = line.net.value();
     const Reason mismatch = reason("net_mismatch", gross.decimal(), fee.decimal(), net.decimal());
+    std::vector<int> others = m_columns.all(Role::Deduction);
+    others.insert(others.end(), m_columns.unknown().begin(), m_columns.unknown().end());
+    SettlementLine trial = line;
+    const auto fits = [&](const Money& sum) { return acceptFee(trial, sum); };
+    Reason names;
+    for (const int column : findAddends(fee, amountsIn(record, others, fee.currency()), fits)) {
+        const Reason name = reasonOf(inQuotes(m_columns.nameAt(column)));
+        names = names.empty() ? name : reason("list", names, name);
+    }
+    if (!names.empty())
+        return m_cells.wrong(-1, reason("net_gap_in_column", mismatch, names));
     const Role role = m_columns.has(Role::Net) ? Role::Net : net.minor() < 0 ? Role::NetDebit : Role::NetCredit;
     return m_cells.wrong(m_columns.indexOf(role, record.cells), mismatch);
 }
@@ -316,8 +351,10 @@ Result<void> RowAmounts::checkArithmetic(const CsvRecord& record, SettlementLine
 {
     if (!line.gross || !line.net || !(line.gross->currency() == line.net->currency()))
         return {};
-    if (!line.fee)
+    if (!line.fee) {
+        deriveFee(line);
         return {};
+    }
     const Money fee = *line.fee;
     if (!(fee.currency() == line.net->currency()) || acceptFee(line, fee))
         return {};

@@ -110,7 +110,7 @@ private:
         const bool hasTwoAmounts = columnOf("gross_debit") || columnOf("gross_credit");
         const bool competes = role == "gross" ? hasTwoAmounts
                                               : isOneOf(role, {"gross_debit", "gross_credit"}) && columnOf("gross");
-        if (column.role.empty() && !competes && (isOneOf(role, {"fees", "ignore"}) || !columnOf(role)))
+        if (column.role.empty() && !competes && (isOneOf(role, {"fees", "deductions", "ignore"}) || !columnOf(role)))
             column.role = role;
     }
 

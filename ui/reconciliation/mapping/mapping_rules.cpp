@@ -21,7 +21,8 @@ struct Text {
 
 void checkColumns(const Mapping& mapping, QVector<MappingGap>& gaps)
 {
-    const QStringList repeatable = QStringList{u"ignore"_s, u"fees"_s, u"status"_s, u"type"_s, u"remarks"_s}
+    const QStringList repeatable = QStringList{u"ignore"_s, u"fees"_s, u"deductions"_s,
+                                               u"status"_s, u"type"_s, u"remarks"_s}
                                    + mapping.base[u"columns"][u"first_filled"].toVariant().toStringList();
     for (int i = 0; i < mapping.columns.size(); ++i) {
         const MappedColumn& column = mapping.columns.at(i);

@@ -87,7 +87,7 @@ void writeColumns(QJsonObject& draft, const Mapping& mapping)
         }
         append(columns, column.role, {column.name});
         // A later file without this column must not be read as if nothing were missing.
-        if (column.role != u"fees"_s)
+        if (column.role != u"fees"_s && column.role != u"deductions"_s)
             append(columns, u"required"_s, {column.role});
     }
     // Deposits are matched by their booking date.
