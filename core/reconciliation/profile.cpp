@@ -211,7 +211,7 @@ void readKinds(const toml::table& source, Profile& profile, Reason& wrong)
     Table table(source, wrong);
     for (const auto& [key, node] : source) {
         const auto kind = lineKindOf(key.str());
-        if (key.str() == "other" || key.str() == "without_gross")
+        if (key.str() == "other" || key.str() == "without_gross" || key.str() == "dispute_adjustment")
             continue;
         if (!kind) {
             table.wrong(node, reason("setting_unknown_kind", key.str()));
@@ -225,7 +225,8 @@ void readKinds(const toml::table& source, Profile& profile, Reason& wrong)
         }
     }
     for (const auto& [key, kind] :
-         {std::pair{"other", &profile.otherKind}, std::pair{"without_gross", &profile.kindWithoutGross}}) {
+         {std::pair{"other", &profile.otherKind}, std::pair{"without_gross", &profile.kindWithoutGross},
+          std::pair{"dispute_adjustment", &profile.kindOfDispute}}) {
         std::string name;
         table.read(key, name);
         *kind = lineKindOf(name);

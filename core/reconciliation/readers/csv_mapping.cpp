@@ -115,7 +115,9 @@ Result<void> CsvMapping::readKind(const CsvRecord& record, SettlementLine& line)
     const auto kind = kindOf(line.providerType);
     if (!kind)
         return unknown(first);
-    line.kind = *kind;
+    const bool isDispute = *kind == LineKind::Adjustment
+                           && (!line.refs.dispute.empty() || line.narrative.starts_with("Chargeback "));
+    line.kind = isDispute ? m_profile.kindOfDispute.value_or(*kind) : *kind;
     for (const int column : m_columns.all(Role::Type)) {
         const std::string_view type = cellAt(record.cells, column);
         if (column == first || isBlank(type))
