@@ -1,6 +1,7 @@
 #include "core/reconciliation/settlement_import.h"
 
 #include "core/base/json.h"
+#include "core/reconciliation/converted_rows.h"
 #include "core/reconciliation/import_transaction.h"
 #include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
@@ -107,6 +108,7 @@ public:
     const Result<void>& done() const { return m_done; }
     // Lines of other files that this one lists without an unread column.
     const std::vector<std::int64_t>& confirmed() const { return m_confirmed; }
+    const ConvertedRows& converted() const { return m_converted; }
     void enterMember(std::size_t member);
     void line(SettlementLine line) override
     {
@@ -115,6 +117,7 @@ public:
         // A notification tells beforehand what the account's statement will book, and that tells it again.
         if (m_dialect.starts_with("camt.054"))
             line.state = MoneyState::Pending;
+        m_converted.add(line);
         const LineIdentity identity = m_identities.next(line);
         const auto earlier = m_earlier.stored.find({m_member, line.physicalLine});
         m_batch.add(line, earlier == m_earlier.stored.end() ? identity : earlier->second);
@@ -153,6 +156,7 @@ private:
     std::string m_dialect; // of the current member
     std::size_t m_member = 0;
     LineBatch m_batch;
+    ConvertedRows m_converted;
     std::vector<RejectedRecord> m_rejects;
     std::vector<std::int64_t> m_confirmed;
     Result<void> m_done;
@@ -328,6 +332,7 @@ private:
     int m_fd;
     const ImportOptions& m_options;
     const Profile& m_profile;
+    ConvertedRows m_converted;
     ImportReport& m_report;
     Provider m_provider;
     std::vector<std::int64_t> m_confirmed; // as Storing::confirmed()
@@ -525,6 +530,8 @@ Result<void> Import::storeLines(ImportTransaction& steps, const Profile& profile
     if (const auto stored = storing.finish(); !stored)
         return stored;
     m_confirmed = storing.confirmed();
+    if (m_options.channel != Channel::Provider) // a fetch has the customer's amount wherever it differs
+        m_converted = storing.converted();
     if (read->contentSha256 != m_report.file.contentSha256)
         return failure(ErrorCode::Refused, reason("file_changed"));
     for (const auto& [file, count] : m_report.knownFrom)
@@ -674,6 +681,8 @@ Result<void> Import::finish(db::Transaction& transaction, const std::string& abs
         return matched.error();
     if (const auto counted = countInto(m_report, *matched); !counted)
         return counted;
+    if (const auto checked = m_converted.check(*matched, m_profile); !checked)
+        return checked;
     if (m_report.lacking > 0)
         m_report.covers.reset();
     if (m_report.matches.empty())

@@ -2,6 +2,7 @@
 -- Ends a file's matching once all of its lines are there: what only the provider's references name, what is settled by
 -- several lines, what it says of payouts, and what the file should have and has not. Returns the matches by rule; a row "held": the import is to
 -- be refused (tekil.give_way). Absent payments are looked for only among those created at `absence_times`.
+-- A row "other_currency" is a line that is not in its payment's currency: both codes and its physical line, then its record.
 create or replace function tekil.match_settlement(file_id bigint, absence_times tstzmultirange default '{(,)}')
     returns setof tekil.settlement_count
     language plpgsql
@@ -38,6 +39,13 @@ begin
     perform tekil.review_chargebacks(file);
     perform tekil.end_settled_lines(array(
         select c.consequence_id from tekil.settlement_consequence c where c.file_id = file and c.state in ('held', 'pending')));
+    return query
+    select 'other_currency', l.currency || p.currency || l.physical_line, l.record_no::bigint
+      from tekil.settlement_consequence c
+     cross join lateral (select * from tekil.settlement_line x where x.line_id = c.line_id offset 0) l
+     cross join lateral (select x.currency from tekil.payment x where x.operation_id = l.payment_id offset 0) p
+     where c.file_id = file and c.state in ('held', 'pending') and not c.is_corrected and l.currency <> p.currency
+     order by l.record_no;
     perform tekil.match_withdrawals(f) from tekil.settlement_file f where f.file_id = file;
     perform tekil.note_payouts(file);
     perform tekil.close_explained_cases((select f.provider_id from tekil.settlement_file f where f.file_id = file));
