@@ -130,6 +130,17 @@ Result<Money> camtMoney(const CamtAmount& amount, const std::string& direction)
     return direction == "DBIT" ? Money(-money->minor(), *currency) : *money;
 }
 
+bool isOfClosedDay(const CamtStatement& report, const CamtEntry& entry)
+{
+    const auto sums = report.sums.find(entry.amount.currency);
+    if (sums == report.sums.end() || !sums->second.closing)
+        return false;
+    const std::string& closingDate = sums->second.closingDate;
+    const auto booked = dateOf(entry.bookingDate), written = dateOf(report.createdAt);
+    const auto closed = closingDate.empty() ? booked : dateOf(closingDate);
+    return booked && written && closed && !closed->empty() && *booked <= *closed && *closed < *written;
+}
+
 Result<SettlementLine> camtLine(const CamtEntry& entry, bool isProvisional, std::string& skipped)
 {
     SettlementLine line;
@@ -193,6 +204,8 @@ void addCamtBalance(CamtStatement& statement, const CamtBalance& balance, Proof&
     if (target && !(*target == *money))
         proof.contradict(balance.physicalLine, reason("balances_differ", balance.code));
     target = *money;
+    if (!opens)
+        sums.closingDate = balance.date;
 }
 
 void addCamtLine(CamtStatement& statement, const SettlementLine& line, bool isDebit, Proof& proof)

@@ -48,7 +48,7 @@ struct CamtEntry {
 struct CamtBalance {
     std::int64_t physicalLine = 0;
     CamtAmount amount;
-    std::string code, direction;
+    std::string code, direction, date;
 };
 
 struct CamtSummary {
@@ -57,9 +57,10 @@ struct CamtSummary {
 
 struct CamtStatement {
     std::int64_t physicalLine = 0;
-    std::string id, account;
+    std::string id, account, createdAt;
     struct Sums {
         std::optional<Money> opening, closing;
+        std::string closingDate;
         std::int64_t moved = 0, credits = 0, debits = 0;
         DayBalance balance;
     };
@@ -71,6 +72,9 @@ struct CamtStatement {
 
 // Exact text of xs:decimal, as money of its currency.
 Result<Money> camtMoney(const CamtAmount& amount, const std::string& direction);
+
+// Whether a report (camt.052) has the closing balance of this entry's day, and was written on a later day.
+bool isOfClosedDay(const CamtStatement& report, const CamtEntry& entry);
 
 // The entry as a line; RequestInvalid and why, where it cannot be read. "" in `skipped`: it counts.
 Result<SettlementLine> camtLine(const CamtEntry& entry, bool isProvisional, std::string& skipped);

@@ -52,7 +52,7 @@ private:
     QXmlStreamReader m_xml;
     RawSpan m_raw;
     std::vector<std::string> m_path;
-    std::string m_text, m_currency, m_version;
+    std::string m_text, m_currency, m_version, m_createdAt;
     std::size_t m_unread = 0, m_before = 0, m_detailText = 0;
     std::optional<CamtStatement> m_statement;
     std::optional<CamtEntry> m_entry;
@@ -174,6 +174,7 @@ Result<void> CamtReader::startElement()
     if (name == m_container && !m_statement && m_path.size() == m_messageDepth + 1) {
         m_statement = CamtStatement{};
         m_statement->physicalLine = line();
+        m_statement->createdAt = m_createdAt;
         ++m_statements;
     } else if (name == "Ntry" && m_statement && !m_entry && m_path[m_path.size() - 2] == m_container) {
         m_raw.mark();
@@ -270,6 +271,8 @@ void CamtReader::takeBalanceLeaf()
         m_balance->amount = amount();
     else if (at == "CdtDbtInd")
         m_balance->direction = m_text;
+    else if (at == "Dt/Dt" || at == "Dt/DtTm")
+        m_balance->date = m_text;
 }
 
 void CamtReader::takeStatementLeaf()
@@ -278,6 +281,8 @@ void CamtReader::takeStatementLeaf()
     CamtStatement& statement = *m_statement;
     if (at == "Id")
         statement.id = m_text;
+    else if (at == "CreDtTm")
+        statement.createdAt = m_text;
     else if (at == "Acct/Id/IBAN" || (at == "Acct/Id/Othr/Id" && statement.account.empty()))
         statement.account = m_text.substr(0, 64);
     else if (at == "TxsSummry/TtlNtries/NbOfNtries")
@@ -316,6 +321,8 @@ void CamtReader::takeLeaf(const std::string& name)
         takeBalanceLeaf();
     else if (m_statement)
         takeStatementLeaf();
+    else if (below(m_messageDepth) == "GrpHdr/CreDtTm")
+        m_createdAt = m_text;
     if (name == "Amt")
         m_currency.clear();
 }
@@ -359,7 +366,7 @@ Result<void> CamtReader::endEntry()
     std::string raw = m_raw.sinceMark();
     m_raw.drop();
     std::string skipped;
-    auto line = camtLine(entry, m_isProvisional, skipped);
+    auto line = camtLine(entry, m_isProvisional && !isOfClosedDay(m_statement.value(), entry), skipped);
     if (!line) {
         ++m_statement->unread;
         m_sink.rejected({m_records, entry.physicalLine, std::move(raw), reasonOf(line.error())});

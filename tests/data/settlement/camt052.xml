@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.052.001.08">
   <BkToCstmrAcctRpt>
-    <GrpHdr><MsgId>M1</MsgId><CreDtTm>2026-03-06T06:00:00+03:00</CreDtTm></GrpHdr>
+    <GrpHdr><MsgId>M1</MsgId><CreDtTm>2026-03-05T16:00:00+03:00</CreDtTm></GrpHdr>
     <Rpt>
       <Id>S1</Id>
       <Acct><Id><IBAN>TR330006100519786457841326</IBAN></Id><Ccy>TRY</Ccy></Acct>
