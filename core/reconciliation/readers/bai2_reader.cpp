@@ -105,6 +105,16 @@ std::string_view takeRaw(std::string_view& raw, std::string_view record, Charset
     return taken;
 }
 
+// A count is followed by a funds type, which has at most one character.
+bool beginsWithCount(std::string_view text)
+{
+    const std::size_t comma = text.find(',');
+    if (comma == std::string_view::npos || !readCount(text.substr(0, comma)))
+        return false;
+    text.remove_prefix(comma + 1);
+    return text.substr(0, text.find(',')).size() <= 1;
+}
+
 struct Logical {
     std::string code;
     Fields fields; // without the code
@@ -112,6 +122,28 @@ struct Logical {
     std::int64_t physicalLine = 0;
     std::int64_t lines = 1; // continuations count as records of their own
 };
+
+// Some banks end a line of account summaries with ",/" whether or not an empty field is meant. This drops or adds empty
+// fields, so that the continuation's first field takes its place in a summary: type, amount, count, funds type.
+void alignSummaries(Fields& fields, std::string_view continuation)
+{
+    constexpr std::size_t kFirst = 2, kSummary = 4, kTypeDigits = 3;
+    const std::string_view next = trimmed(continuation.substr(0, continuation.find(',')));
+    if (fields.size() <= kFirst || fields.size() >= kMostFields || !trimmed(fields.back()).empty() || next.empty())
+        return;
+    std::size_t last = kFirst; // where the last summary begins
+    for (std::size_t at = kFirst; at < fields.size(); at += kSummary + extraFields(fields, at + 3).value_or(0))
+        last = at;
+    const std::size_t count = fields.size() - last;
+    if (std::all_of(fields.begin() + static_cast<std::ptrdiff_t>(last), fields.end(),
+                    [](const std::string& field) { return trimmed(field).empty(); }))
+        fields.resize(last);
+    else if (count == kSummary - 1 && next.size() == kTypeDigits)
+        fields.emplace_back();
+    else if (count == 2 || (count == kSummary - 1 && beginsWithCount(continuation))
+             || (count == kSummary && next.size() == 1))
+        fields.pop_back();
+}
 
 // Totals on the way up: of an account, a group, the file.
 struct Level {
@@ -204,6 +236,8 @@ Result<void> Bai2Reader::takePhysical(std::string_view text, std::string_view ra
     if (m_record->raw.size() > kMostRecordBytes)
         return refusedAt(m_record->physicalLine, reason("bai2_record_too_large"));
     text.remove_prefix(3);
+    if (m_record->code == "03")
+        alignSummaries(m_record->fields, text);
     for (std::size_t comma = 0; comma != std::string_view::npos && m_record->fields.size() < kMostFields;) {
         comma = text.find(',');
         m_record->fields.emplace_back(text.substr(0, comma));
