@@ -78,7 +78,7 @@ struct ReadingOptions {
 // Lines go to `sink` too, where there is one. Refused: the whole file, and why; RequestInvalid never stands here.
 Result<FileReport> readFile(int fd, const ReadingOptions& options, LineSink* sink = nullptr);
 
-// A file without a line is no success, nor is one whose proof fails.
+// Refuses a file whose proof fails, or that may have lost a row.
 Result<void> acceptable(const FileReport& report);
 
 // One JSON object, raw bytes as text.

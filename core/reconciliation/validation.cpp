@@ -35,8 +35,11 @@ Result<void> acceptable(const FileReport& report)
         return refused(failed->physicalLine, failed->declared.empty() ? failed->what
                                                                       : reason("total_mismatch", failed->what,
                                                                                failed->declared, failed->computed));
-    // A bank's message of a quiet day has its own frame; a table without a row may as well be read wrongly.
-    if (report.lines == 0 && report.failedPayouts.empty() && !isProved && report.format == FileFormat::Csv)
+    // A table without rows is a quiet day, unless it lacks its end record or a custom profile skipped every row.
+    const bool isDoubtful = report.completeness == Completeness::Partial
+                            || (report.failed > 0 && !shippedProfile(report.profile));
+    if (report.lines == 0 && report.failedPayouts.empty() && !isProved && report.format == FileFormat::Csv
+        && isDoubtful)
         return refused(0, reason("no_rows"));
     return {};
 }

@@ -130,7 +130,7 @@ void ResavedTest::aQuietDayDoesNotStopAnArchive()
     const std::string header = "Tarih;Borç;Alacak\n";
     QCOMPARE(summaryOfBytes(storedZip({{"1.csv", header + "09.03.2026;;1,00\n"}, {"2.csv", header}})),
              QStringLiteral("tr-account unproved; 1 entry; TRY 1.00 0.00 1.00"));
-    QVERIFY(summaryOfBytes(storedZip({{"1.csv", header}, {"2.csv", header}})).startsWith(QStringLiteral("refused")));
+    QCOMPARE(summaryOfBytes(storedZip({{"1.csv", header}, {"2.csv", header}})), QStringLiteral("tr-account unproved"));
 }
 
 void ResavedTest::anotherDateDecidesTheOrder()
