@@ -2,6 +2,7 @@
 
 #include "core/base/digest_stream.h"
 #include "core/reconciliation/archive_report.h"
+#include "core/reconciliation/empty_lines.h"
 #include "core/reconciliation/foreign_formats.h"
 #include "core/reconciliation/profile_choice.h"
 #include "core/reconciliation/reasons.h"
@@ -90,6 +91,7 @@ Error within(const Error& error, Reason placed)
 // One stream of content: a whole file, a member of an archive, or a sheet.
 struct Content {
     ByteSource& source;
+    EmptyLines& emptyLines;
     std::int64_t recordsBefore = 0, bytesBefore = 0;
     std::size_t member = 0;
     std::vector<Reason> notes = {};
@@ -122,7 +124,8 @@ Result<FileReport> readContent(const Content& content, FileReport report, const 
     auto profile = profileFor(piece, options, report.container);
     if (!profile)
         return profile.error();
-    profile->sheet = report.sheet;
+    // The reader checks the sheet's name like a title, unless the profile has chosen that sheet.
+    profile->sheet = !profile->detectFormats && profile->sheet == report.sheet ? std::string() : report.sheet;
     profile->monthFirst = options.monthFirst.contains(content.member);
     report.profile = profile->name;
     report.title = profile->title;
@@ -140,6 +143,8 @@ Result<FileReport> readContent(const Content& content, FileReport report, const 
     while (!piece.empty()) {
         if (options.goesOn && !options.goesOn(content.bytesBefore + report.contentBytes, total))
             return Error{ErrorCode::Draining, "reading was cancelled"};
+        if (const auto counted = content.emptyLines.count(piece); !counted)
+            return counted.error();
         hash.add(piece);
         report.contentBytes += static_cast<std::int64_t>(piece.size());
         if (const auto done = reader->read(piece); !done)
@@ -175,7 +180,8 @@ Result<FileReport> readWorkbook(const OpenContainer& workbook, const ReadingOpti
     const auto source = choice ? workbook.openPart(choice->index) : choice.error();
     if (!source)
         return source.error();
-    Content content{.source = **source};
+    EmptyLines emptyLines(options.limits.emptyLines);
+    Content content{.source = **source, .emptyLines = emptyLines};
     for (const std::string& other : choice->others)
         content.notes.push_back(reason("sheet_not_imported", other));
     FileReport report = reportOf(workbook);
@@ -191,6 +197,7 @@ Result<FileReport> readArchive(const OpenContainer& container, const ReadingOpti
     FileReport archive = reportOf(container);
     ReadingOptions ofMember = options;
     ofMember.firstRejects = std::max<std::size_t>(options.firstRejects, 1); // validation names the first one
+    EmptyLines emptyLines(options.limits.emptyLines);
     std::vector<Sha256> hashes;
     for (std::size_t index = 0; index < container.members.size(); ++index) {
         const std::string& name = container.members[index];
@@ -199,8 +206,11 @@ Result<FileReport> readArchive(const OpenContainer& container, const ReadingOpti
             return within(source.error(), reason("within", name, source.error()));
         if (options.onMember)
             options.onMember(index);
-        const Content content{
-            .source = **source, .recordsBefore = archive.read, .bytesBefore = archive.contentBytes, .member = index};
+        const Content content{.source = **source,
+                              .emptyLines = emptyLines,
+                              .recordsBefore = archive.read,
+                              .bytesBefore = archive.contentBytes,
+                              .member = index};
         auto member = readContent(content, reportOf(container), ofMember, sink);
         if (!member)
             return within(member.error(), reason("within", name, member.error()));
@@ -228,7 +238,8 @@ Result<FileReport> readOnce(int fd, const ReadingOptions& options, LineSink* sin
         return readArchive(*container, options, sink);
     FileReport report = reportOf(*container);
     report.member = container->member;
-    return readContent({.source = *container->content}, std::move(report), options, sink);
+    EmptyLines emptyLines(options.limits.emptyLines);
+    return readContent({.source = *container->content, .emptyLines = emptyLines}, std::move(report), options, sink);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "core/reconciliation/survey/survey.h"
 
 #include "core/reconciliation/container.h"
+#include "core/reconciliation/empty_lines.h"
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/reasons.h"
 #include "core/reconciliation/survey/suggestions.h"
@@ -64,9 +65,12 @@ Result<void> tallyRows(Survey& survey, std::string piece, ByteSource& rest, cons
             tally.add(records.record());
         return {};
     });
+    EmptyLines emptyLines(ContainerLimits().emptyLines);
     for (std::int64_t done = 0; !piece.empty();) {
         if (options.goesOn && !options.goesOn(done))
             return Error{ErrorCode::Draining, "the survey was stopped"};
+        if (const auto counted = emptyLines.count(piece); !counted)
+            return counted;
         if (const auto read = lines.read(piece); !read)
             return read;
         done += static_cast<std::int64_t>(piece.size());
