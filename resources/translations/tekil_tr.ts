@@ -3811,6 +3811,10 @@
         <translation>provizyon kodu yok</translation>
     </message>
     <message>
+        <source>see the title of the file</source>
+        <translation>dosyanın başlığına bakın</translation>
+    </message>
+    <message>
         <source>Refund in doubt</source>
         <translation>Şüpheli iade</translation>
     </message>

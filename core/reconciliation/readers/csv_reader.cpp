@@ -16,6 +16,15 @@ namespace tekil::reconciliation {
 
 namespace {
 
+// The date that a row is sorted by, as written.
+std::string_view dayOf(const CsvColumns& columns, const CsvRecord& record)
+{
+    for (const Role role : {Role::BookingDate, Role::EventAt, Role::ValueDate})
+        if (const std::string_view text = columns.of(role, record.cells); !text.empty())
+            return text.substr(0, text.find_first_of(" T"));
+    return {};
+}
+
 // A table whose separator and header are known.
 class Table {
 public:
@@ -32,7 +41,8 @@ public:
     Result<void> finish();
     TableFacts facts() const
     {
-        return {m_unmapped.names(), m_unmapped.unreadColumn(), m_failedPayouts, m_cells.needsMonthFirst()};
+        const std::string unread = m_titles.mayStateDecline() ? "title_row" : m_unmapped.unreadColumn();
+        return {m_unmapped.names(), unread, m_failedPayouts, m_cells.needsMonthFirst()};
     }
 
 private:
@@ -58,6 +68,8 @@ private:
     {
         if (m_totals.hasFigures(record))
             m_proof.lost();
+        else
+            m_titles.takeWording(record); // it may be a heading of one word
         m_sink.rejected({record.number, record.physicalLine, record.raw, std::move(why)});
     }
     bool isRecordTyped() const { return !m_profile.headerRecord.empty(); }
@@ -118,9 +130,8 @@ Result<void> Table::takeHeader(const CsvRecord& record)
                          reason("header_incomplete", namesOf(m_profile, m_columns.missing(m_profile))));
     m_unmapped.takeHeader(record.physicalLine);
     m_entries.takeHeader();
-    // A sheet's name is a title too. Whoever mapped the columns has seen it.
-    if (m_profile.typedCells && m_profile.detectFormats)
-        m_titles.takeText(record.physicalLine, m_profile.sheet);
+    if (m_profile.typedCells)
+        m_titles.takeSheetName(record.physicalLine, m_profile.sheet);
     skip(record, "it is the header");
     return {};
 }
@@ -259,8 +270,8 @@ void Table::takeBalance(const CsvRecord& record)
         return reject(record, reasonOf(balance.error()));
     const auto amount = *balance ? **balance : m_mapping.amountOf(record);
     if (amount) {
-        m_balance.add(record.physicalLine, 0, *amount);
-        m_balanceWithPending.add(record.physicalLine, 0, *amount);
+        m_balance.add(record.physicalLine, dayOf(m_columns, record), 0, *amount);
+        m_balanceWithPending.add(record.physicalLine, dayOf(m_columns, record), 0, *amount);
     } else {
         m_proof.unchecked(record.physicalLine, reason("balance_outside_columns"));
     }
@@ -275,9 +286,10 @@ Result<void> Table::accept(const CsvRecord& record, SettlementLine& line)
     if (auto added = m_totals.addPayoutAmount(record, line); !added)
         return added;
     const std::int64_t amount = moneyOf(line).value().minor();
+    const std::string_view day = dayOf(m_columns, record);
     if (line.state == MoneyState::Booked)
-        m_balance.add(record.physicalLine, amount, *balance);
-    m_balanceWithPending.add(record.physicalLine, amount, *balance);
+        m_balance.add(record.physicalLine, day, amount, *balance);
+    m_balanceWithPending.add(record.physicalLine, day, amount, *balance);
     m_hasDebit = m_hasDebit || amount < 0;
     m_unmapped.takeRow(record, line);
     if (line.kind == LineKind::Entry) {

@@ -4,8 +4,11 @@
 
 namespace tekil::reconciliation {
 
-void RunningBalance::add(std::int64_t physicalLine, std::int64_t amount, const std::optional<Money>& balance)
+void RunningBalance::add(std::int64_t physicalLine, std::string_view day, std::int64_t amount,
+                         const std::optional<Money>& balance)
 {
+    for (DailyBalances* days : {&m_daysDown, &m_daysUp})
+        days->add(day, amount, balance ? std::optional(balance->minor()) : std::nullopt);
     if (!balance) {
         m_overflow = __builtin_add_overflow(m_between, amount, &m_between) || m_overflow;
         m_firstBetween = m_firstBetween == 0 ? physicalLine : m_firstBetween;
@@ -41,7 +44,7 @@ void RunningBalance::conclude(Proof& proof) const
         return;
     if (m_mixed)
         return proof.contradict(0, reason("running_balance_currencies"));
-    if (m_down && m_up) {
+    if (m_down && m_up && !holds()) {
         // The order that held longer is the file's.
         const Break& broken = m_up->physicalLine > m_down->physicalLine ? *m_up : *m_down;
         return proof.check(Finding{.physicalLine = broken.physicalLine,

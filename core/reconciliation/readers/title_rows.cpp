@@ -1,6 +1,7 @@
 #include "core/reconciliation/readers/title_rows.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/title_words.h"
 #include "core/reconciliation/reasons.h"
 
 #include <algorithm>
@@ -24,6 +25,11 @@ std::vector<std::string_view> partsOf(const CsvRecord& record)
                 parts.push_back(trimmed(part));
     }
     return parts;
+}
+
+bool isZeroFigure(std::string_view value)
+{
+    return value.find_first_not_of("0.,") == std::string_view::npos;
 }
 
 std::optional<Aspect> aspectOf(std::optional<Meaning> meaning)
@@ -58,6 +64,7 @@ void TitleRows::takeLabelled(std::int64_t physicalLine, std::string_view label, 
     }
     const auto meaning = meaningOfValue(value);
     const bool isHarmless = meaning == Meaning::Booked || meaning == Meaning::Sale
+                            || (namesTotal(label) && isZeroFigure(value))
                             || (aspect == Aspect::Direction && meaning == Meaning::Credit);
     if (aspect && !isHarmless && (!hasDigit(value) || aspect == Aspect::Status))
         add({aspectOf(meaning).value_or(*aspect), physicalLine, text, {}});
@@ -77,9 +84,10 @@ void TitleRows::takeText(std::int64_t physicalLine, std::string_view text)
     constexpr std::ptrdiff_t kMostWords = 7;
     if (namesTotal(text) || (m_proof.lines() > 0 && std::ranges::count(words, ' ') >= kMostWords))
         return;
-    if (const auto aspect = aspectOf(meaningOfValue(text)))
+    const std::string stated = withoutExclusions(text);
+    if (const auto aspect = aspectOf(meaningOfValue(stated)))
         return add({*aspect, physicalLine, std::string(text), {}});
-    for (std::string_view left = words; !left.empty();) {
+    for (std::string_view left = stated; !left.empty();) {
         const std::string_view word = left.substr(0, left.find(' '));
         left.remove_prefix(std::min(left.size(), word.size() + 1));
         // A longer title counts by its longer words, since "Red" may be part of a name.
@@ -109,12 +117,60 @@ void TitleRows::takeValueBelow(const CsvRecord& record)
     m_labelLine = record.physicalLine;
 }
 
+void TitleRows::checkWording(std::int64_t physicalLine, std::string_view text)
+{
+    if (m_description || m_profile.kind == ReportKind::Statement || isPlainTitle(text))
+        return;
+    const Doubt found{physicalLine, m_proof.lines(), inQuotes(text)};
+    if (describesRows(text))
+        m_description = found;
+    else if (!m_heading)
+        m_heading = found;
+}
+
+void TitleRows::takeWording(const CsvRecord& record)
+{
+    const std::vector<std::string_view> parts = partsOf(record);
+    if (parts.empty() || isIgnored(parts.front()) || doubt())
+        return;
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+        const bool isName = i > 0 && labelsName(parts[i - 1]) && !mentionsFailure(parts[i]);
+        const bool countsNone = i + 1 < parts.size() && isZeroFigure(parts[i + 1]);
+        if (!isName && !countsNone)
+            checkWording(record.physicalLine, parts[i]);
+    }
+}
+
+// The mapping dialog cannot ignore a sheet's name, so under a custom profile it counts only if it describes the rows.
+void TitleRows::takeSheetName(std::int64_t physicalLine, std::string_view name)
+{
+    if (m_profile.detectFormats)
+        takeText(physicalLine, name);
+    if (m_profile.detectFormats || (describesRows(name) && !isIgnored(name)))
+        checkWording(physicalLine, name);
+}
+
+// A status on every row outranks a title. A text below the last row counts only if it describes the rows.
+const TitleRows::Doubt* TitleRows::doubt() const
+{
+    const std::vector<std::string>& booked = m_profile.bookedWords;
+    if (m_proof.lines() == 0
+        || (m_columns.has(Role::Status) && !booked.empty() && std::ranges::count(booked, std::string()) == 0))
+        return nullptr;
+    if (m_description)
+        return &*m_description;
+    return m_heading && m_heading->linesBefore < m_proof.lines() ? &*m_heading : nullptr;
+}
+
 void TitleRows::take(const CsvRecord& record)
 {
     const std::vector<std::string_view> parts = partsOf(record);
     const auto first = std::ranges::find_if(record.cells, isFilled);
     if (parts.empty() || isIgnored(parts.front()) || isIgnored(*first))
         return;
+    if (parts.size() == 2 && isExclusion(parts[0], parts[1]))
+        return;
+    takeWording(record);
     takeValueBelow(record);
     for (std::size_t i = 0; i < parts.size(); ++i) {
         const std::string_view next = i + 1 < parts.size() ? parts[i + 1] : std::string_view();
@@ -152,6 +208,8 @@ void TitleRows::conclude(bool hasDirections) const
         if (matters(hint, hasDirections))
             return m_proof.refuse(hint.physicalLine,
                                   reason("preamble_unmapped", inQuotes(hint.text), reasonOf(hint.aspect)));
+    if (const Doubt* found = doubt())
+        m_proof.note(found->physicalLine, reason("title_blocks_proof", found->text));
 }
 
 } // namespace tekil::reconciliation

@@ -15,7 +15,11 @@ public:
     }
 
     void take(const CsvRecord& record);
-    void takeText(std::int64_t physicalLine, std::string_view text);
+    void takeSheetName(std::int64_t physicalLine, std::string_view name);
+    // Checks only whether a row of text may state an outcome.
+    void takeWording(const CsvRecord& record);
+    // Whether a title may mark the rows as declined, in words that no list has.
+    bool mayStateDecline() const { return doubt() != nullptr; }
     // Refuses the file for a value that no column overrides. hasDirections: as for UnmappedColumns.
     void conclude(bool hasDirections) const;
 
@@ -27,6 +31,13 @@ private:
         std::optional<Currency> currency;
         bool isForeign = false; // it says only that the currency is not the usual one
     };
+    struct Doubt {
+        std::int64_t physicalLine = 0, linesBefore = 0;
+        std::string text;
+    };
+    const Doubt* doubt() const;
+    void checkWording(std::int64_t physicalLine, std::string_view text);
+    void takeText(std::int64_t physicalLine, std::string_view text);
     void takeLabelled(std::int64_t physicalLine, std::string_view label, std::string_view value);
     bool isIgnored(std::string_view label) const;
     void takeValueBelow(const CsvRecord& record);
@@ -38,6 +49,7 @@ private:
     TableCells& m_cells;
     Proof& m_proof;
     std::vector<Hint> m_hints;
+    std::optional<Doubt> m_heading, m_description; // the first unknown text, and the first that describes rows
     std::string m_label; // a currency label in the last row, with its place
     int m_labelCell = -1;
     std::int64_t m_labelLine = 0;

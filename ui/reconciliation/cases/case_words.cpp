@@ -106,6 +106,7 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
     add(Words::tr("Status"), status.isEmpty() ? QString() : statusWord(status).word,
         isMissing                                         ? Words::tr("not in the files")
         : told.value(u"unreadColumn"_s) == u"auth_code"_s ? Words::tr("no authorization code")
+        : told.value(u"unreadColumn"_s) == u"title_row"_s ? Words::tr("see the title of the file")
         : told.contains(u"unreadColumn"_s)   ? Words::tr("see column %1").arg(told.value(u"unreadColumn"_s).toString())
         : told.value(u"kind"_s) == u"sale"_s ? Words::tr("charged")
         : told.contains(u"kind"_s)           ? lineKindWord(told.value(u"kind"_s).toString())
