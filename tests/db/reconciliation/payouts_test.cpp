@@ -347,7 +347,7 @@ void PayoutsTest::aWholeDayOfManyPayoutsIsOneDeposit()
         }
         m_books->import(posExtract(*m_books, sold));
     }
-    m_books->import(statementOf({{"06.03.2026", "POS", total}}));
+    m_books->import(statementOf({{"06.03.2026", "POS 1234567", total}}));
     QCOMPARE(m_books->apply(), std::string("12 payout_arrived"));
     QCOMPARE(m_books->sql("select count(distinct arrival_id) from tekil.payout_arrival"), std::string("1"));
 }
