@@ -6,6 +6,8 @@ create or replace function tekil.fit_by_net(payout_ids uuid[]) returns setof tek
     language plpgsql stable
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
+    set enable_seqscan = off
+    set enable_nestloop = off
     set jit = off
 as $$
 begin
@@ -16,20 +18,27 @@ begin
           from tekil.payout p join tekil.payout_standing s using (payout_id) cross join lateral console.banking_day(p.pays_on) b (opens_on)
          where p.payout_id = any (payout_ids) and not s.has_failed and s.awaited_minor <> 0
            and (s.parts = 0 or s.awaited_minor < 0 and p.written_off_minor = 0)),
-    named as materialized (
-        select p.payout_id, d.line_id, d.amount_minor, d.came_on, bool_or(n.is_reference) as is_reference
+    names as materialized (
+        select p.payout_id, p.currency, n.name, n.is_reference, p.pays_on - case when n.is_reference then 3 else 0 end as first_on,
+               case when n.is_reference then p.pays_on + 90 else p.until end as last_on
           from expected p
          cross join lateral (select p.merchant_no, false union all select unnest(p.names), true
                              union all select t.trace, true from tekil.applied_trace t
                                         where t.provider_id = p.provider_id and t.reference = any (p.names)) n (name, is_reference)
+         where n.name is not null),
+    -- Each name is looked up once, because many payouts share a merchant number.
+    entries as materialized (
+        select n.name, n.is_reference, d.*
+          from (select k.name, k.is_reference, min(k.first_on) as first_on, max(k.last_on) as last_on from names k group by 1, 2) n
          cross join lateral (select tekil.reference_words(n.name) as words offset 0) w
          cross join lateral (select o.line_id from tekil.deposit_word o where o.word = md5(w.words[1])::uuid offset 0) x
-         cross join lateral (
-             select * from (select * from tekil.open_deposit union all select * from tekil.open_debit) o
-              where o.line_id = x.line_id and o.currency = p.currency
-                and case when n.is_reference then o.came_on between p.pays_on - 3 and p.pays_on + 90
-                         else o.came_on between p.pays_on and p.until end offset 0) d
-         where (not n.is_reference or length(array_to_string(w.words, '')) >= 6) and tekil.names_in_deposit(d.line_id, array[n.name])
+         cross join lateral (select * from (select * from tekil.open_deposit union all select * from tekil.open_debit) o
+                              where o.line_id = x.line_id offset 0) d
+         where d.came_on between n.first_on and n.last_on and (not n.is_reference or length(array_to_string(w.words, '')) >= 6)
+           and (cardinality(w.words) = 1 or tekil.names_in_deposit(d.line_id, array[n.name]))),
+    named as materialized (
+        select n.payout_id, e.line_id, e.amount_minor, e.came_on, bool_or(n.is_reference) as is_reference
+          from names n join entries e using (name, is_reference, currency) where e.came_on between n.first_on and n.last_on
          group by 1, 2, 3, 4),
     pools as materialized (
         select g.payouts, sum(p.awaited_minor) as total, min(p.pays_on) as first_on, max(p.pays_on) as last_on, min(p.opens_on) as opens_on
