@@ -159,10 +159,10 @@ private Q_SLOTS:
     void aFileTooLargeForADryRunIsPreviewedFromItsPlan()
     {
         std::string rows = charge(300) + ShopBooks::row(2, "dispute", m_paid, -2'000, 500, "du_1");
-        for (int id = 10; id < 2'010; ++id)
+        for (int id = 10; id < 1'010; ++id)
             rows += ShopBooks::row(id, "fee", {}, -1);
         QCOMPARE(voidFile(m_shop->report(rows)), "executed"s);
-        QCOMPARE(previewedEntries(), "clearing -4800, general 2000, fees 2800"s);
+        QCOMPARE(previewedEntries(), "clearing -3800, fees 1800, general 2000"s);
     }
 
     void aReadOnlySessionSeesTheRequestedEffect()

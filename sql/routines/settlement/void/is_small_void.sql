@@ -3,6 +3,6 @@ create or replace function tekil.is_small_void(file tekil.settlement_file) retur
     language sql immutable
     set search_path = pg_catalog
 as $$
-    select (file).inserted_count <= 2000
+    select (file).inserted_count <= 1000
 $$;
 revoke all on function tekil.is_small_void from public;
