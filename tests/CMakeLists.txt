@@ -152,6 +152,9 @@ tekil_tests(system cache tekil_test_lab tekil_cache)
 tekil_tests(system crash tekil_test_lab)
 tekil_tests(system weather tekil_test_lab)
 tekil_tests(system reconciliation tekil_test_lab tekil_db ZLIB::ZLIB)
+# A large import runs at low priority, so beside other tests it may get almost no CPU.
+tekil_tests(system imports tekil_test_lab)
+set_tests_properties(system.imports PROPERTIES RUN_SERIAL ON)
 # Many scenarios in one function, on machines that may be busy.
 foreach(noun crash weather)
   set_tests_properties(system.${noun} PROPERTIES TIMEOUT 3600
