@@ -130,7 +130,7 @@ CREATE TABLE action_kind (
     item_kind text,
     CONSTRAINT action_kind_pkey PRIMARY KEY (kind),
     CONSTRAINT action_kind_item_kind_fkey FOREIGN KEY (item_kind) REFERENCES action_kind(kind),
-    CONSTRAINT action_kind_object CHECK (object = ANY (ARRAY['payment'::text, 'refund'::text, 'limit'::text, 'operator'::text, 'file'::text, 'case'::text, 'merchant'::text, 'provider'::text, 'webhook'::text, 'channel'::text, 'account'::text, 'day'::text, 'withdrawal'::text, 'payments'::text]))
+    CONSTRAINT action_kind_object CHECK (object = ANY (ARRAY['payment'::text, 'refund'::text, 'limit'::text, 'operator'::text, 'file'::text, 'case'::text, 'merchant'::text, 'provider'::text, 'webhook'::text, 'channel'::text, 'account'::text, 'day'::text, 'withdrawal'::text, 'payments'::text, 'voucher'::text])) NOT VALID
 );
 
 CREATE TABLE action_limit (
@@ -553,7 +553,7 @@ CREATE TABLE case_booking (
     CONSTRAINT case_booking_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
     CONSTRAINT case_booking_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
     CONSTRAINT case_booking_refund_id_fkey FOREIGN KEY (refund_id) REFERENCES refund(refund_id),
-    CONSTRAINT case_booking_request_id_fkey FOREIGN KEY (request_id) REFERENCES action_request(request_id),
+    CONSTRAINT case_booking_request_id_fkey FOREIGN KEY (request_id) REFERENCES action_request(request_id) DEFERRABLE,
     CONSTRAINT case_booking_transaction_id_fkey FOREIGN KEY (transaction_id) REFERENCES ledger_transaction(transaction_id),
     CONSTRAINT case_booking_amount_minor_check CHECK (amount_minor <> 0),
     CONSTRAINT case_booking_sequence_check CHECK (sequence > 0)
@@ -631,6 +631,9 @@ CREATE TABLE clearing_file (
     currency text NOT NULL,
     provider_id bigint NOT NULL,
     net_minor bigint NOT NULL,
+    has_fractions boolean NOT NULL DEFAULT false,
+    -- The latest value date of its lines.
+    available_on date,
     CONSTRAINT clearing_file_pkey PRIMARY KEY (file_id, currency),
     CONSTRAINT clearing_file_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
     CONSTRAINT clearing_file_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
@@ -650,6 +653,10 @@ CREATE TABLE clearing_line (
     payout_id uuid,
     claimed_minor bigint,
     adjusted_minor bigint,
+    -- What is posted less the exact net amount, in hundred-millionths of a minor unit. Null: nothing.
+    fraction bigint,
+    -- A later change of what the provider pays for it: a released reserve, a fee from another report, or a withdrawal that the bank paid.
+    added_minor bigint NOT NULL DEFAULT 0,
     CONSTRAINT clearing_line_pkey PRIMARY KEY (line_id),
     CONSTRAINT clearing_line_line_id_fkey FOREIGN KEY (line_id) REFERENCES settlement_line_all(line_id)
 );
@@ -669,6 +676,9 @@ CREATE TABLE clearing_open_item (
     reference text NOT NULL,
     amount_minor bigint NOT NULL,
     since timestamp with time zone NOT NULL,
+    merchant_id bigint,
+    -- The account that a token payment credited, if the item is in its currency.
+    account_id bigint,
     CONSTRAINT clearing_open_item_pkey PRIMARY KEY (operation_id, currency, kind)
 );
 
@@ -678,6 +688,13 @@ CREATE TABLE clearing_payout (
     postings integer NOT NULL DEFAULT 0,
     is_due boolean NOT NULL DEFAULT true,
     claimed_minor bigint NOT NULL DEFAULT 0,
+    -- It covers no payment from an account, so all of it leaves clearing.
+    is_whole boolean NOT NULL DEFAULT false,
+    -- The merchant who receives it. Null: the operator.
+    merchant_id bigint,
+    rounding_minor bigint NOT NULL DEFAULT 0,
+    -- The part that is not debited to that merchant: other traffic, top-ups and loans.
+    foreign_minor bigint NOT NULL DEFAULT 0,
     CONSTRAINT clearing_payout_pkey PRIMARY KEY (payout_id),
     CONSTRAINT clearing_payout_payout_id_fkey FOREIGN KEY (payout_id) REFERENCES payout(payout_id) ON DELETE CASCADE
 );
@@ -831,6 +848,8 @@ CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON day_posting FO
 CREATE TABLE debt (
     account_id bigint NOT NULL,
     owed_minor bigint NOT NULL,
+    -- Set while the debt has no case, because the next sales are expected to repay it.
+    case_due_at timestamp with time zone,
     CONSTRAINT debt_pkey PRIMARY KEY (account_id),
     CONSTRAINT debt_account_id_fkey FOREIGN KEY (account_id) REFERENCES account(account_id),
     CONSTRAINT debt_owed_minor_check CHECK (owed_minor > 0)
@@ -878,6 +897,7 @@ CREATE TABLE deposit_all (
     distinct_from bigint[],
     -- The withdrawal that this bank entry names. A payout's entries are in tekil.deposit_arrival.
     withdrawal_id uuid,
+    text_marks smallint[],
     CONSTRAINT deposit_pkey PRIMARY KEY (line_id),
     CONSTRAINT deposit_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
     CONSTRAINT deposit_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
@@ -994,6 +1014,9 @@ CREATE TABLE dispute_posting (
     amount_minor bigint NOT NULL,
     suspense_minor bigint NOT NULL,
     fee_minor bigint NOT NULL,
+    -- The settlement line that caused it, which a void may have deleted.
+    line_id bigint,
+    source_date date,
     CONSTRAINT dispute_posting_pkey PRIMARY KEY (transaction_id),
     CONSTRAINT dispute_posting_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
     CONSTRAINT dispute_posting_dispute_id_fkey FOREIGN KEY (dispute_id) REFERENCES dispute(dispute_id),
@@ -1263,6 +1286,23 @@ CREATE TABLE insight_rollup (
     CONSTRAINT insight_rollup_pkey PRIMARY KEY (width, bucket, merchant_id, provider_id, currency)
 ) WITH (fillfactor=90);
 
+-- What journal entries debited to clearing accounts. A line without an item changes what the next payouts should pay.
+CREATE TABLE journal_line (
+    request_id uuid NOT NULL,
+    line smallint NOT NULL,
+    provider_id bigint NOT NULL,
+    currency text NOT NULL,
+    amount_minor bigint NOT NULL,
+    foreign_minor bigint NOT NULL,
+    item_kind text,
+    item_subject text,
+    posted_at timestamp with time zone NOT NULL,
+    CONSTRAINT journal_line_pkey PRIMARY KEY (request_id, line),
+    CONSTRAINT journal_line_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
+    CONSTRAINT journal_line_request_id_fkey FOREIGN KEY (request_id) REFERENCES action_request(request_id)
+);
+CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON journal_line FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+
 CREATE TABLE judged_report (
     -- The payment or withdrawal.
     owner_id uuid NOT NULL,
@@ -1406,6 +1446,7 @@ CREATE TABLE merchant (
     -- The most that leaves without approval in 24 hours, in each currency. Null: approve_above.
     daily_limit numeric(24,4),
     api_version smallint NOT NULL DEFAULT 2,
+    withdraws_settled_only boolean NOT NULL DEFAULT false,
     CONSTRAINT merchant_pkey PRIMARY KEY (merchant_id),
     CONSTRAINT merchant_api_key_hash_key UNIQUE (api_key_hash),
     CONSTRAINT merchant_name_key UNIQUE (name),
@@ -1976,6 +2017,15 @@ CREATE TABLE payout_line_all (
 );
 CREATE INDEX payout_line_reference ON payout_line_all USING btree (provider_id, reference);
 
+CREATE TABLE payout_trace (
+    file_id bigint NOT NULL,
+    reference text NOT NULL,
+    trace text NOT NULL,
+    CONSTRAINT payout_trace_pkey PRIMARY KEY (file_id, reference, trace),
+    CONSTRAINT payout_trace_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id) ON DELETE CASCADE
+);
+CREATE INDEX payout_trace_reference ON payout_trace USING btree (reference);
+
 CREATE TABLE prepared_charge (
     provider_id bigint NOT NULL,
     reference text NOT NULL,
@@ -2042,9 +2092,14 @@ CREATE TABLE provider (
     features text[] NOT NULL DEFAULT '{}'::text[],
     -- Where customers reach this engine, if the provider returns them by POST.
     public_url text,
+    merchant_pays_fees boolean NOT NULL DEFAULT false,
+    -- The merchant whose bank account receives the payouts. Null: the operator's does.
+    payout_merchant_id bigint,
+    expects_other_traffic boolean NOT NULL DEFAULT false,
     CONSTRAINT provider_pkey PRIMARY KEY (provider_id),
     CONSTRAINT provider_name_key UNIQUE (name),
     CONSTRAINT provider_kind_fkey FOREIGN KEY (kind) REFERENCES provider_kind(kind),
+    CONSTRAINT provider_payout_merchant FOREIGN KEY (payout_merchant_id) REFERENCES merchant(merchant_id) NOT VALID,
     CONSTRAINT provider_base_url_check CHECK (base_url ~ '^https?://[^/?#[:space:]]+(/[^?#[:space:]]*)?$'::text),
     CONSTRAINT provider_breaker_min_calls_check CHECK (breaker_min_calls >= 1 AND breaker_min_calls <= 100000),
     CONSTRAINT provider_breaker_open_check CHECK (breaker_open > '00:00:00'::interval),
@@ -2180,6 +2235,18 @@ CREATE TABLE provider_secret (
     CONSTRAINT provider_secret_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
     CONSTRAINT provider_events_secret CHECK (length(events_secret) >= 16 AND length(events_secret) <= 1200),
     CONSTRAINT provider_old_secret CHECK ((old_secret IS NULL) = (old_expires_at IS NULL))
+);
+
+-- Each merchant's reported sales and reserve. Merchant 0 has the reserve that names no payment.
+CREATE TABLE provider_share (
+    provider_id bigint NOT NULL,
+    currency text NOT NULL,
+    merchant_id bigint NOT NULL,
+    sales_minor numeric NOT NULL DEFAULT 0,
+    reserve_minor bigint NOT NULL DEFAULT 0,
+    reserve_since timestamp with time zone,
+    CONSTRAINT provider_share_pkey PRIMARY KEY (provider_id, currency, merchant_id),
+    CONSTRAINT provider_share_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
 );
 
 CREATE TABLE provider_state (
@@ -2563,6 +2630,10 @@ CREATE TABLE settlement_file_all (
     reason jsonb,
     -- The last line whose fee was considered for posting; null once all were.
     cleared_line bigint DEFAULT 0,
+    -- Whether it lists payments from accounts. Null: not known yet.
+    has_account_payments boolean,
+    -- False for a file from before schema 118, of which only token payments are posted.
+    is_posted_whole boolean NOT NULL DEFAULT true,
     CONSTRAINT settlement_file_pkey PRIMARY KEY (file_id),
     CONSTRAINT settlement_file_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
     CONSTRAINT settlement_file_channel_check CHECK (channel = ANY (ARRAY['folder'::text, 'provider'::text, 'command'::text, 'hand'::text])),
@@ -2743,6 +2814,35 @@ CREATE TABLE settlement_piece (
     CONSTRAINT settlement_piece_content_check CHECK (length(content) >= 1 AND length(content) <= 524288),
     CONSTRAINT settlement_piece_number_check CHECK (number >= 0 AND number <= 255)
 );
+
+-- The source of each ledger transaction that a report or a statement caused. See tekil.settlement_leg.
+CREATE TABLE settlement_posting (
+    transaction_id uuid NOT NULL,
+    part text NOT NULL,
+    debit text NOT NULL,
+    credit text NOT NULL,
+    amount_minor bigint NOT NULL,
+    currency text NOT NULL,
+    source_date date NOT NULL,
+    merchant_id bigint,
+    payment_id uuid,
+    line_id bigint,
+    payout_id uuid,
+    withdrawal_id uuid,
+    file_id bigint,
+    reference text,
+    foreign_from date,
+    provider_id bigint NOT NULL,
+    CONSTRAINT settlement_posting_pkey PRIMARY KEY (transaction_id),
+    CONSTRAINT settlement_posting_amount_minor_check CHECK (amount_minor <> 0)
+);
+CREATE INDEX settlement_posting_bank ON settlement_posting USING btree (source_date) WHERE debit = ANY (ARRAY['bank'::text, 'merchant_bank'::text]);
+CREATE INDEX settlement_posting_file ON settlement_posting USING btree (file_id) WHERE file_id IS NOT NULL;
+CREATE INDEX settlement_posting_foreign ON settlement_posting USING btree (provider_id, currency) WHERE foreign_from IS NOT NULL;
+CREATE INDEX settlement_posting_line ON settlement_posting USING btree (line_id) WHERE line_id IS NOT NULL AND part <> 'fee'::text;
+CREATE INDEX settlement_posting_payout ON settlement_posting USING btree (payout_id) WHERE payout_id IS NOT NULL;
+CREATE INDEX settlement_posting_withdrawal ON settlement_posting USING btree (withdrawal_id) WHERE withdrawal_id IS NOT NULL;
+CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON settlement_posting FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 
 CREATE TABLE settlement_profile (
     name text NOT NULL,
@@ -3053,11 +3153,24 @@ CREATE TABLE unfolded_credit (
     CONSTRAINT unfolded_credit_amount_minor_check CHECK (amount_minor > 0)
 );
 
+-- Reported money that the provider has not made available yet.
+CREATE TABLE unsettled_line (
+    line_id bigint NOT NULL,
+    merchant_id bigint NOT NULL,
+    account_id bigint NOT NULL,
+    amount_minor bigint NOT NULL,
+    since timestamp with time zone NOT NULL,
+    available_on date NOT NULL,
+    CONSTRAINT unsettled_line_pkey PRIMARY KEY (line_id),
+    CONSTRAINT unsettled_line_line_id_fkey FOREIGN KEY (line_id) REFERENCES clearing_line(line_id) ON DELETE CASCADE
+);
+CREATE INDEX unsettled_line_due ON unsettled_line USING btree (available_on);
+
 CREATE TABLE voided_posting (
     transaction_id uuid NOT NULL,
     request_id uuid NOT NULL,
     CONSTRAINT voided_posting_pkey PRIMARY KEY (transaction_id),
-    CONSTRAINT voided_posting_request_id_fkey FOREIGN KEY (request_id) REFERENCES action_request(request_id),
+    CONSTRAINT voided_posting_request_id_fkey FOREIGN KEY (request_id) REFERENCES action_request(request_id) DEFERRABLE,
     CONSTRAINT voided_posting_transaction_id_fkey FOREIGN KEY (transaction_id) REFERENCES ledger_transaction(transaction_id)
 );
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON voided_posting FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
@@ -3178,6 +3291,15 @@ CREATE TABLE withdrawal_posting (
 );
 CREATE INDEX withdrawal_posting_withdrawal ON withdrawal_posting USING btree (withdrawal_id);
 CREATE TRIGGER clearing_change AFTER INSERT ON withdrawal_posting FOR EACH ROW EXECUTE FUNCTION queue_withdrawal_change();
+
+-- Lines with a reserve that is released on a stated day.
+CREATE TABLE withheld_line (
+    line_id bigint NOT NULL,
+    release_on date NOT NULL,
+    CONSTRAINT withheld_line_pkey PRIMARY KEY (line_id),
+    CONSTRAINT withheld_line_line_id_fkey FOREIGN KEY (line_id) REFERENCES clearing_line(line_id) ON DELETE CASCADE
+);
+CREATE INDEX withheld_line_due ON withheld_line USING btree (release_on);
 
 CREATE TYPE accept_row AS (
     arrival bigint,
@@ -3361,6 +3483,16 @@ CREATE TYPE finish_row AS (
     response_body text
 );
 
+CREATE TYPE line_owners AS (
+    merchant_pays_fees boolean,
+    fee_merchant bigint,
+    payout_merchant bigint,
+    is_shared boolean,
+    other_lines bigint[],
+    file_zone text,
+    ledger_zone text
+);
+
 CREATE TYPE movement AS (
     movement text,
     kind text,
@@ -3412,6 +3544,24 @@ CREATE TYPE settlement_count AS (
     what text,
     name text,
     times bigint
+);
+
+CREATE TYPE settlement_leg AS (
+    transaction_id uuid,
+    part text,
+    debit text,
+    credit text,
+    amount_minor bigint,
+    currency text,
+    source_date date,
+    merchant_id bigint,
+    payment_id uuid,
+    line_id bigint,
+    payout_id uuid,
+    withdrawal_id uuid,
+    file_id bigint,
+    reference text,
+    foreign_from date
 );
 
 CREATE TYPE settlement_verdict AS (

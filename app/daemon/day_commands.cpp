@@ -81,10 +81,11 @@ void addDayCommands(CLI::App& app, const CommandContext& context)
         return printEntries("item", ledger::dayChecklist(owner, options->wanted.day), context.json);
     });
 
-    CLI::App* out = day->add_subcommand("export", "Prints a report of a closed day as CSV, or as JSON with --json.");
+    CLI::App* out = day->add_subcommand("export", "Prints a report of closed days as CSV, or as JSON with --json.");
     out->add_option("DAY", options->wanted.day, "YYYY-MM-DD")->required();
+    out->add_option("--to", options->wanted.lastDay, "The last day of a range that begins with DAY");
     out->add_option("--report", options->wanted.report, "journal by default")
-        ->check(CLI::IsMember({"trial-balance", "journal", "detailed-journal"}));
+        ->check(CLI::IsMember({"trial-balance", "journal", "detailed-journal", "hledger"}));
     out->add_flag("--no-totals", options->omitsTotals, "Leaves out the rows with the control totals");
     runs(out, [context, options](db::Connection& owner) { return printDayExport(owner, *options, context.json); });
 

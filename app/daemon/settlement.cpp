@@ -128,6 +128,7 @@ void tellConsequences(const std::map<std::string, std::int64_t>& counts, const c
                                  : name == "refunded"       ? "Unknown refunds completed"
                                  : name == "withdrawn"      ? "Unknown withdrawals completed"
                                  : name == "returned"       ? "withdrawals returned"
+                                 : name == "other_traffic"  ? "lines of other systems"
                                  : name == "wait"           ? "deferred: an operation is still in flight"
                                  : name == "ask"            ? "waiting for a status inquiry"
                                  : name == "payout_arrived" ? "payouts matched to bank deposits"

@@ -279,6 +279,8 @@ void addMerchantCommands(const Noun& merchant)
                        "A larger one needs approval: major units, or none");
     withdrawals->field("--daily-limit", "dailyLimit", Type::TextOrNone,
                        "The most that leaves without approval in 24 hours; none: the same as --approve-above");
+    withdrawals->field("--settled-only,!--no-settled-only", "settledOnly", Type::Flag,
+                       "Card money can be withdrawn only once the provider has made it available");
     withdrawals->finish();
 
     merchant.add("disable", "disable", "Refuses the merchant's requests. Open payments continue.")->finish();
@@ -363,6 +365,10 @@ void addProviderCommands(const Noun& provider)
     set->field("--fetch-from", "fetchFrom", Type::TextOrNone,
                "Fetches settlement data from Stripe or iyzico, starting with this day, such as 2026-03-05; or none");
     set->field("--fetch-every", "fetchEveryMs", Type::Duration, "How often to fetch, from 1m to 24h; at first 1h");
+    set->field("--fees-paid-by", "feesPaidBy", Type::Text, "Who bears its fees: operator (at first) or merchant");
+    set->field("--payouts-to", "payoutsTo", Type::Text, "Whose bank account it pays: operator (at first) or merchant");
+    set->field("--other-traffic", "otherTraffic", Type::Text,
+               "Whether other systems use its account: none (at first) or expected");
     set->addAccess();
     set->finish();
     addFetchCommands(provider);

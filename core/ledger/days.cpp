@@ -19,6 +19,23 @@ Result<bool> isDayClosed(db::Connection& owner, const std::string& day)
     return found->text(0, 0) == "closed";
 }
 
+Result<void> checkDayExport(db::Connection& owner, const DayExport& wanted)
+{
+    const std::string lastDay = wanted.lastDay.value_or(wanted.day);
+    for (const std::string& day : {wanted.day, lastDay}) {
+        const auto closed = isDayClosed(owner, day);
+        if (!closed)
+            return closed.error();
+        if (!*closed)
+            return Error{ErrorCode::Refused, "day " + day + " is not closed"};
+    }
+    if (lastDay < wanted.day)
+        return Error{ErrorCode::InvalidArgument, "the last day is before the first"};
+    if (wanted.asJson && wanted.report == "hledger")
+        return Error{ErrorCode::InvalidArgument, "the hledger report has no JSON form"};
+    return {};
+}
+
 } // namespace
 
 Result<std::vector<std::string>> listDays(db::Connection& owner, std::int64_t limit)
@@ -36,18 +53,19 @@ Result<std::vector<std::string>> dayChecklist(db::Connection& owner, const std::
 Result<void> exportDay(db::Connection& owner, const DayExport& wanted,
                        const std::function<Result<void>(std::string_view)>& write)
 {
-    const auto closed = isDayClosed(owner, wanted.day);
-    if (!closed)
-        return closed.error();
-    if (!*closed)
-        return Error{ErrorCode::Refused, "day " + wanted.day + " is not closed"};
+    if (const auto valid = checkDayExport(owner, wanted); !valid)
+        return valid;
     auto reading = db::Transaction::begin(owner);
     if (!reading)
         return reading.error();
     if (const auto lifted = reading->run(sql::days::noTimeLimits); !lifted)
         return lifted.error();
     db::Params params;
-    params.add(wanted.day).add(wanted.report).add(wanted.withTotals).add(wanted.asJson);
+    params.add(wanted.day)
+        .add(wanted.report)
+        .add(wanted.withTotals)
+        .add(wanted.asJson)
+        .add(wanted.lastDay.value_or(wanted.day));
     if (const auto opened = reading->run(sql::days::openExport, params); !opened)
         return opened.error();
     for (;;) {

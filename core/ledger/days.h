@@ -15,11 +15,12 @@ Result<std::vector<std::string>> dayChecklist(db::Connection& owner, const std::
 
 struct DayExport {
     std::string day;
-    std::string report; // trial-balance, journal or detailed-journal
+    std::string report; // trial-balance, journal, detailed-journal or hledger
     bool withTotals = true;
     bool asJson = false;
+    std::optional<std::string> lastDay = {}; // of a range that begins with `day`
 };
-// Calls `write` for each CSV line or JSON object, and stops at its first error. Refused: the day is not closed.
+// Calls `write` for each CSV line or JSON object, and stops at its first error. Refused: a day is not closed.
 Result<void> exportDay(db::Connection& owner, const DayExport& wanted,
                        const std::function<Result<void>(std::string_view)>& write);
 

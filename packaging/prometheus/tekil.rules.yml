@@ -106,6 +106,12 @@ groups:
         annotations:
           summary: A payout has not reached the bank after three business days.
           next_step: Import the bank statement. If the deposit is missing, contact the provider.
+      - alert: TekilUnsettledWithdrawal
+        expr: job:alarm_firing:max{alarm="unsettled_withdrawal"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A merchant withdrew card money that the provider has not made available.
+          next_step: Import the provider's reports, or limit the merchant to settled money.
       - alert: TekilMixedBrokers
         expr: job:alarm_firing:max{alarm="mixed_brokers"} == 1
         labels: {severity: warning}

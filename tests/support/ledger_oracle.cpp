@@ -192,9 +192,11 @@ void Bookkeeper::judgeLedger()
     for (const Row& row : m_reader.read("select transaction_id, kind, operation_id from tekil.ledger_transaction")) {
         known.insert(row[0]);
         expect(lines[row[0]] >= 2, "transaction " + row[0] + " has fewer than two entries");
-        if (row[1] == "funding" || row[1] == "transfer" || row[1] == "write_off" || row[1] == "adjustment"
-            || row[1] == "chargeback" || row[1] == "refund_failure" || row[1] == "fee" || row[1] == "payout"
-            || row[1] == "debt" || row[1] == "suspense" || row[1] == "void" || row[1].starts_with("withdrawal"))
+        static const std::set<std::string> otherKinds{
+            "funding",  "transfer",  "write_off",     "adjustment", "chargeback", "refund_failure",    "fee",
+            "payout",   "debt",      "suspense",      "void",       "withdrawal", "withdrawal_return", "conversion",
+            "rounding", "financing", "other_traffic", "bank_entry", "journal"};
+        if (otherKinds.contains(row[1]))
             continue;
         if (row[1] == "reversal") {
             const auto refund = m_refunds.find(row[0]);

@@ -23,6 +23,7 @@ as $$
         ('refund_charge',        'preview_charge_refund(object_id, amount_minor)',                   'run_charge_refund(held, posted_by)'),
         ('move_suspense',        'preview_suspense_move(object_id, amount_minor, evidence)',         'run_suspense_move(held, posted_by)'),
         ('record_dispute',       'preview_dispute_entry(object_id, amount_minor, evidence)',         'run_dispute_entry(held, posted_by)'),
+        ('journal_entry',        'preview_journal_entry(object_id, evidence)',                       'run_journal_entry(held, posted_by)'),
         ('apply_settlement',     'look_at_settlement(object_id)',                                    'run_settlement(held)'),
         ('void_settlement',      'preview_void(object_id)',                                          'run_void(held, posted_by)'),
         ('force_match',          'preview_manual_match(object_id, evidence)',                        'run_match(held, posted_by)'),

@@ -26,6 +26,8 @@ begin
         told := told - 'payment' - 'deposit';
     elsif kind = 'move_suspense' then
         told := told - 'accountId';
+    elsif kind = 'journal_entry' then
+        told := told - 'entry';
     elsif kind = 'record_dispute' then
         told := told - 'dispute';
     end if;

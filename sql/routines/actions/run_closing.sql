@@ -1,4 +1,4 @@
--- needs: cost/review_refunds_due actions/action_run operations/drop_claims
+-- needs: clearing/lines/clear_again cost/review_refunds_due actions/action_run operations/drop_claims
 -- Ends a case by the word of the people who asked and decided.
 create or replace function tekil.run_closing(held tekil.action_request) returns tekil.action_run
     language plpgsql
@@ -13,6 +13,8 @@ begin
      where c.case_id = held.object_id::bigint;
     perform tekil.drop_claims(array[c.subject], array['{"code":"cannot_be_booked"}'::jsonb], null, clock_timestamp())
        from tekil.reconciliation_case c where c.case_id = held.object_id::bigint and c.kind like '%\_in\_doubt';
+    perform tekil.clear_again(c.line_id) from tekil.reconciliation_case c join tekil.provider v using (provider_id)
+      where c.case_id = held.object_id::bigint and v.expects_other_traffic;
     return row ('executed', null, '{}')::tekil.action_run;
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: actions/action_run actions/run_arrival recovery/end_unknown_payment settlement/matching/name_by_match disputes/follow_disputes
+-- needs: clearing/lines/clear_again actions/action_run actions/run_arrival recovery/end_unknown_payment settlement/matching/name_by_match disputes/follow_disputes
 -- Matches the case's line to the payment, completes that where it is Unknown, and ends the case, and the one that the payment had
 -- for want of a line. Without a payment the request is about payouts.
 create or replace function tekil.run_match(held tekil.action_request, posted_by text) returns tekil.action_run
@@ -33,11 +33,7 @@ begin
          where b.provider_id = s.provider_id and b.kind in ('chargeback', 'chargeback_reversal') and b.payment_id is null))
        from tekil.reconciliation_case c join tekil.settlement_line s on s.line_id = c.line_id where c.case_id::text = held.object_id;
     perform tekil.follow_disputes(array[held.operation_id], held.lease_holder, posted_by);
-    -- The line may be a token payment's now, with a fee to post.
-    update tekil.settlement_file f set cleared_line = least(f.cleared_line, c.line_id - 1)
-      from tekil.reconciliation_case c join tekil.settlement_line l on l.line_id = c.line_id
-     where c.case_id::text = held.object_id and f.file_id = l.file_id
-       and (select p.source <> 'account' from tekil.payment p where p.operation_id = held.operation_id);
+    perform tekil.clear_again(c.line_id) from tekil.reconciliation_case c where c.case_id = held.object_id::bigint;
     return row ('executed', null, '{}')::tekil.action_run;
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: actions/action_run cases/open_subject_cases settlement/matching/charge_lines settlement/matching/reverse_matches settlement/matching/match_lines settlement/matching/match_rest disputes/follow_disputes
+-- needs: clearing/lines/clear_again actions/action_run cases/open_subject_cases settlement/matching/charge_lines settlement/matching/reverse_matches settlement/matching/match_lines settlement/matching/match_rest disputes/follow_disputes
 -- Takes back a match by hand and keeps it as a reversal. The charge's case is open again, and that payment is never proposed for it again.
 -- What else spoke of that charge goes with it. What other lines tell of the payment is looked at anew; where none has its charge, that is a case, unless it was written off.
 create or replace function tekil.run_unmatching(held tekil.action_request) returns tekil.action_run
@@ -17,6 +17,7 @@ begin
     spoke := array(select l.line_id from tekil.settlement_line l where l.payment_id = wrong.payment_id and l.named_by = 'hand');
     perform tekil.reverse_matches(spoke, undone_by, held.reason);
     update tekil.settlement_line l set payment_id = null, refund_id = null, named_by = null where l.line_id = any (spoke);
+    perform tekil.clear_again(l) from unnest(spoke) l;
     spoke := array_remove(spoke, wrong.line_id);
     update tekil.reconciliation_case c set state = 'resolved', resolved_at = moment
      where c.subject = wrong.payment_id and c.state = 'open' and c.line_id = any (spoke)

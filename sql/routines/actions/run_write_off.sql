@@ -10,6 +10,7 @@ declare
     found tekil.reconciliation_case;
 begin
     select * into found from tekil.reconciliation_case c where c.case_id = held.object_id::bigint;
+    update tekil.clearing_payout c set is_due = true where c.payout_id = found.subject and c.merchant_id is not null;
     perform tekil.system_account(e.facts ->> 'purpose', e.currency, case e.facts ->> 'purpose' when 'clearing' then found.provider_id end)
        from tekil.write_off_effect(found.case_id) e;
     perform tekil.post(array[row (md5('write-off ' || found.case_id)::uuid, 'write_off', null, null, posted_by)::tekil.transaction_row], array(

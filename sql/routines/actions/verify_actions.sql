@@ -69,6 +69,11 @@ as $$
        and not exists (select from tekil.ledger_entry e
                         where e.transaction_id = r.request_id and e.account_id::text = r.object_id and e.amount_minor = r.amount_minor)
     union all
+    select 'request ' || coalesce(r.request_id, t.transaction_id), 'and its journal entry differ'
+      from (select x.request_id, x.amount_minor from tekil.action_request x where x.kind = 'journal_entry' and x.state = 'executed') r
+      full join (select x.transaction_id from tekil.ledger_transaction x where x.kind = 'journal') t on t.transaction_id = r.request_id
+     where r.amount_minor is distinct from (select sum(greatest(e.amount_minor, 0)) from tekil.ledger_entry e where e.transaction_id = t.transaction_id)
+    union all
     select 'request ' || r.request_id, 'is executed, and its case is open'
       from tekil.action_request r
       join tekil.reconciliation_case c on c.case_id = case when r.object_id ~ '^[0-9]{1,18}$' then r.object_id::bigint end

@@ -96,8 +96,9 @@ begin
     union all
     select 'fees ' || c.subject, 'adjustment', (c.facts ->> 'expectedMinor')::bigint - (c.facts ->> 'amountMinor')::bigint,
            c.currency, null, null, null
-     -- The fees of token payments are posted as the provider kept them.
+     -- Fees are posted as the provider kept them, except those of payments from accounts in files from before schema 118.
      where c.kind = 'fee_variance' and not exists (select from tekil.clearing_line l where l.line_id = c.line_id)
+       and not exists (select from tekil.settlement_line l join tekil.settlement_file f using (file_id) where l.line_id = c.line_id and f.is_posted_whole)
     union all
     select 'correction ' || r.line_id, 'adjustment', sum((v.facts ->> 'amountMinor')::bigint * v.sign)::bigint,
            v.facts ->> 'currency', null, null, null

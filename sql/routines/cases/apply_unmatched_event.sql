@@ -1,4 +1,4 @@
--- needs: cases/open_subject_cases bookings/reported_money people/uuid_of operations/finish_operations
+-- needs: clearing/lines/may_be_ours cases/open_subject_cases bookings/reported_money people/uuid_of operations/finish_operations
 -- Applies a signed event whose operation id is none of Tekil's: a capture, a refund or a paid withdrawal opens a case, unless its
 -- reference is known. Returns the case's kind, 'known', or null for an event that moves no money.
 create or replace function tekil.apply_unmatched_event(event_id bigint, instance uuid) returns text
@@ -60,6 +60,11 @@ begin
             where s.provider_reference = reference and p.provider_id = event.provider_id and p.status = 'Completed'
               and p.amount_minor = money.amount_minor) then
         return 'known';
+    end if;
+    if paid.operation_id is null and (select v.expects_other_traffic from tekil.provider v where v.provider_id = event.provider_id)
+       and not tekil.may_be_ours(event.provider_id, money.amount_minor * case status when 'captured' then 1 else -1 end, money.currency,
+                                 event.received_at, coalesce(body ->> 'originalOperationId', id::text), body ->> 'merchantReference', reference) then
+        return 'known'; -- its line is posted
     end if;
     judged := tekil.judge_report(paid.operation_id, 'refunded', null, reference);
     judged.amount_minor := money.amount_minor;

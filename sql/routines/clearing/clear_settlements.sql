@@ -1,48 +1,51 @@
--- needs: clearing/clear_lines clearing/claim_lines clearing/clear_payout clearing/report/refresh_clearing_items
--- One batch of the postings that return a clearing account to zero: first the fees and adjustments of applied files, then the payouts
--- that arrived, whose share depends on those lines. With nothing to post, it refreshes the clearing report. Returns whether more is due.
+-- needs: clearing/lines/clear_file clearing/lines/release_reserves clearing/payouts/clear_payout clearing/report/refresh_clearing_items unsettled/settle_due_lines debts/open_debt_case
+-- One batch of the postings that return a clearing account to zero: first the lines of applied files, then the payouts, whose share
+-- depends on those lines. With nothing to post, it does what has come due and refreshes the clearing report. Returns whether more is due.
 -- It runs as the owner, so an engine cannot choose what is posted.
 create or replace function tekil.clear_settlements(instance uuid, most int) returns boolean
     language plpgsql security definer
     set search_path = pg_catalog
-    set plan_cache_mode = force_custom_plan
     set jit = off
 as $$
 declare
     posted_by constant text := 'engine ' || instance;
     file tekil.settlement_file;
-    lines bigint[] := '{}';
     due tekil.clearing_payout;
+    provider bigint;
 begin
+    -- A shared provider's lines have an owner only once they are judged.
     select * into file from tekil.settlement_file f
      where f.cleared_line is not null and f.state = 'imported' and f.consequences <> 'held'
+       and not ((select v.expects_other_traffic from tekil.provider v where v.provider_id = f.provider_id)
+                and exists (select from tekil.settlement_consequence c
+                             where c.file_id = f.file_id and c.state = 'pending' and c.line_id is not null and c.tries = 0))
      order by f.file_id limit 1 for no key update skip locked;
-    if found then
-        if file.kind <> 'statement' and exists (
-               select from tekil.provider v join tekil.provider_kind k using (kind)
-                where v.provider_id = file.provider_id
-                  and (k.funds = 'token' or exists (select from tekil.account a
-                                                     where a.kind = 'system' and a.purpose = 'clearing' and a.provider_id = v.provider_id))) then
-            lines := array(select l.line_id from tekil.settlement_line l
-                            where l.file_id = file.file_id and l.line_id > file.cleared_line order by l.line_id limit most);
-            perform tekil.clear_lines(file, lines, posted_by);
-            perform tekil.claim_lines(file.provider_id, lines, posted_by);
-        end if;
-        update tekil.settlement_file f set cleared_line = lines[most] where f.file_id = file.file_id;
-        -- A payout may have arrived before the report of its lines.
-        update tekil.clearing_payout c set is_due = true
-          from tekil.payout p
-         where cardinality(lines) > 0 and p.payout_id = c.payout_id and p.provider_id = file.provider_id and not c.is_due
-           and (p.file_id = file.file_id or p.names[1] in (select x.reference from tekil.clearing_line x where x.line_id = any (lines)));
-        return true;
-    end if;
-    select * into due from tekil.clearing_payout c where c.is_due limit 1 for no key update skip locked;
     if not found then
-        return tekil.refresh_clearing_items(most);
+        select c.* into due from tekil.clearing_payout c join tekil.payout p using (payout_id)
+         where c.is_due and not exists (select from tekil.settlement_file f where f.provider_id = p.provider_id and f.cleared_line is not null
+                                           and f.state = 'imported' and f.consequences <> 'held')
+         order by p.pays_on, p.payout_id limit 1 for no key update of c skip locked;
     end if;
-    perform tekil.clear_payout(due, posted_by);
+    if not found then
+        if tekil.release_reserves(most, posted_by) or tekil.settle_due_lines(most) then
+            return true;
+        end if;
+        perform tekil.open_debt_case(d.account_id, d.owed_minor, gen_random_uuid(), null)
+           from (select * from tekil.debt x where x.case_due_at <= now() limit 1 for update skip locked) d;
+        return found or tekil.refresh_clearing_items(most);
+    end if;
+    -- One engine posts for a provider at a time, and not during a step of the ledger check: see tekil.post_dated.
+    provider := coalesce(file.provider_id, (select p.provider_id from tekil.payout p where p.payout_id = due.payout_id));
+    if not pg_try_advisory_xact_lock('tekil.settlement_posting'::regclass::oid::int, provider::int)
+       or not exists (select from tekil.books_turn for share skip locked) then
+        perform pg_sleep(0.02);
+    elsif due.payout_id is null then
+        perform tekil.clear_file(file, most, posted_by);
+    else
+        perform tekil.clear_payout(due, posted_by);
+    end if;
     return true;
 end
 $$;
-revoke all on function tekil.clear_settlements(uuid, int) from public;
-grant execute on function tekil.clear_settlements(uuid, int) to tekil_engine;
+revoke all on function tekil.clear_settlements from public;
+grant execute on function tekil.clear_settlements to tekil_engine;

@@ -8,7 +8,7 @@ declare
 begin
     if closed.day is null then
         raise exception 'day % is not closed', to_char(of_day, 'YYYY-MM-DD') using errcode = '22023';
-    elsif (report in ('trial-balance', 'journal', 'detailed-journal')) is not true then
+    elsif (report in ('trial-balance', 'journal', 'detailed-journal', 'hledger')) is not true then
         raise exception 'no export is named "%"', report using errcode = '22023';
     end if;
     return closed;

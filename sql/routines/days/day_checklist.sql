@@ -1,8 +1,9 @@
--- needs: days/days_to_close days/unreported_activity clearing/report/clearing_item days/clearing_balance days/case_amount inbox/waiting_item
+-- needs: days/bank_comparison days/days_to_close days/unreported_activity clearing/report/clearing_item days/clearing_balance days/case_amount inbox/waiting_item
 -- What is still open of everything that began before the end of `last_day`, with the newest note that carries it. Missing and
 -- quarantined files count only for their own day, because nothing may ever replace them. `object_id` names the payment, withdrawal, case,
 -- file or provider that the item is about; `detail` is a case's kind, a file's name, a missing file's day, an invoice or a payout's
 -- reference. Clearing and cases have their amounts at the end of the day. A late payout is listed until a case covers it.
+-- Money in transit is no exception: reported money makes a clearing item only seven business days after it became available.
 create or replace function tekil.day_checklist(last_day date) returns setof tekil.closed_day_item
     language plpgsql stable rows 100
     set search_path = pg_catalog
@@ -44,7 +45,15 @@ begin
         union all
         select concat_ws('/', 'clearing', i.provider_id, i.currency), 'clearing', i.provider_id::text, i.provider_id, null,
                tekil.clearing_balance(i.provider_id, i.currency, (select p.ends_at from period p)), i.currency, min(i.since)
-          from tekil.clearing_item i where i.since < (select p.ends_at from period p) group by i.provider_id, i.currency)
+          from tekil.clearing_item i
+         where i.since < (select p.ends_at from period p) and i.kind <> 'payout'
+           and case when i.kind in ('reported', 'balance') then last_day >= console.due_day(greatest(i.since::date, (
+                        select f.available_on from tekil.clearing_file f
+                         where f.file_id = substring(i.subject from '^file/(.*)')::bigint and f.currency = i.currency)), 7) else true end
+         group by i.provider_id, i.currency
+        union all
+        select 'bank/' || b.currency, 'bank_difference', b.currency, null, null, b.matched_minor - b.posted_minor, b.currency, p.starts_at
+          from period p, tekil.bank_comparison((select min(d.day) from days d), last_day) b where b.matched_minor <> b.posted_minor)
     select last_day, i.*, c.note, c.operator_id, c.carried_at
       from items i
       left join lateral (select * from tekil.day_carry x where x.item = i.item and x.day in (select d.day from days d)

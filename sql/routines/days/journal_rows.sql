@@ -1,4 +1,4 @@
--- needs: days/decimal_text
+-- needs: days/posting_title days/decimal_text
 -- The rows of a closed day's summarized journal for tekil.day_export: one balanced journal for each posting kind and currency.
 create or replace function tekil.journal_rows(of_day date) returns table (record text, cells text[], row_count bigint)
     language sql stable rows 50
@@ -8,7 +8,7 @@ as $$
     union all
     (select case when p.kind is null then 'total' else 'line' end,
             array[to_char(of_day, 'YYYYMMDD') || '-' || p.kind || '-' || p.currency, p.account_code, b.account_name,
-                  'Tekil ' || replace(p.kind, '_', ' ') || ' postings', p.currency,
+                  'Tekil ' || tekil.posting_title(p.kind) || ' postings', p.currency,
                   tekil.decimal_text(sum(p.amount_minor) filter (where not p.is_credit), c.exponent),
                   tekil.decimal_text(sum(p.amount_minor) filter (where p.is_credit), c.exponent), sum(p.entries)::text],
             case when p.kind is null then count(*) end

@@ -1,5 +1,6 @@
--- needs: days/read_provider_activity settlement/files/settlement_cover
+-- needs: days/has_unreported days/read_provider_activity settlement/files/settlement_cover
 -- The providers with payments, refunds or withdrawals in a period that neither a complete file nor a fetch covers, and the first such time.
+-- A provider whose reports list all of them needs no cover.
 create or replace function tekil.unreported_activity(period tstzrange) returns table (provider_id bigint, since timestamptz)
     language sql stable rows 5
     set search_path = pg_catalog
@@ -30,5 +31,6 @@ as $$
            and w.status <> 'Failed')
     select a.provider_id, min(a.first_at) from activity a join covers c using (provider_id)
      where not c.cover @> tstzrange(a.first_at, a.last_at, '[]') group by a.provider_id
+    having case when count(*) > 0 then tekil.has_unreported(a.provider_id, period) end -- once for each provider
 $$;
 revoke all on function tekil.unreported_activity(tstzrange) from public;

@@ -1,4 +1,4 @@
--- needs: debts/change_debt ledger/post_transfer ledger/system_account ledger/account_balance
+-- needs: debts/advance ledger/post_transfer
 -- Posts a transfer that cannot be declined, because the provider has moved the money already. What the source account lacks is
 -- credited to it first, from the receivable account, and becomes its debt.
 create or replace function tekil.post_or_owe(transaction_id uuid, kind text, source bigint, target bigint, amount_minor bigint,
@@ -6,21 +6,11 @@ create or replace function tekil.post_or_owe(transaction_id uuid, kind text, sou
     language plpgsql
     set search_path = pg_catalog
 as $$
-declare
-    advance constant uuid := gen_random_uuid();
-    debited tekil.account;
-    shortfall bigint;
 begin
     -- Credits to shards and append-only accounts take only FOR KEY SHARE, and must not miss a new debt.
     perform from tekil.account a where a.account_id = source and a.posting_mode <> 'plain' for update;
     perform from tekil.account a where a.account_id in (source, target) order by a.account_id for no key update;
-    select * into debited from tekil.account a where a.account_id = source;
-    shortfall := amount_minor - (select b.available_minor from tekil.account_balance b where b.account_id = source);
-    if shortfall > 0 and not debited.may_overdraw then
-        perform tekil.post_transfer(advance, 'debt', tekil.system_account('receivable', debited.currency, null), source, shortfall,
-                                    posted_by, payment);
-        perform tekil.change_debt(source, 'incurred', shortfall, advance, payment);
-    end if;
+    perform tekil.advance(source, amount_minor, clock_timestamp(), posted_by, payment, false);
     if tekil.post_transfer(transaction_id, kind, source, target, amount_minor, posted_by, payment) <> 'done' then
         raise exception 'account % changed meanwhile', source using errcode = '40001';
     end if;

@@ -26,7 +26,7 @@ as $$
       from tekil.debt d
       full join (select (x.facts ->> 'accountId')::bigint as account_id, x.at_risk_minor from tekil.reconciliation_case x
                   where x.kind = 'debt' and x.state = 'open') c using (account_id)
-     where d.owed_minor is distinct from c.at_risk_minor
+     where d.owed_minor is distinct from c.at_risk_minor and d.case_due_at is null
 $$;
 revoke all on function tekil.verify_debts() from public;
 grant execute on function tekil.verify_debts() to tekil_engine;

@@ -1,4 +1,4 @@
--- needs: disputes/reported_disputes disputes/posts_disputes ledger/effect_preview
+-- needs: disputes/dispute_fee_purpose disputes/reported_disputes disputes/posts_disputes ledger/effect_preview
 -- For previews: the entries that a payment's disputes would post with one more report, or without some lines.
 create or replace function tekil.dispute_entries(paid tekil.payment, pending tekil.dispute_report, without_lines bigint[])
     returns tekil.effect_preview[]
@@ -16,7 +16,9 @@ as $$
                sum(c.taken), (paid).currency
           from change c where c.currency = (paid).currency and tekil.posts_disputes(paid, (select after from state))
         union all
-        select 2, null, 'fees', sum(c.fee), c.fee_currency from change c where (paid).source <> 'account' group by c.fee_currency)
+        select 2, (select a.account_id from tekil.account a where (a.collection_of, a.currency, a.purpose) = ((paid).merchant_id, c.fee_currency, o.purpose)),
+               o.purpose, sum(c.fee), c.fee_currency
+          from change c, tekil.dispute_fee_purpose(paid, c.fee_currency) o (purpose) where (paid).source <> 'account' group by c.fee_currency, o.purpose)
     select array_agg(row (null, 'entry', e.line, e.account_id, e.minor, e.currency, null, jsonb_build_object('purpose', e.purpose))::tekil.effect_preview)
       from (select row_number() over (order by p.place, p.currency, s.minor) as line, s.account_id, s.purpose, s.minor, p.currency
               from posting p

@@ -1,4 +1,4 @@
--- needs: holds/short_account holds/refund_room withdrawals/uses_reference accounts/account_problem setup/may_use_provider
+-- needs: refunds/is_netted holds/short_account holds/refund_room withdrawals/uses_reference accounts/account_problem setup/may_use_provider
 -- Why a refund or a withdrawal that was never sent must not be sent now, or null:
 -- account_owes | money_held | switched_off | reference_paid | not_refundable. The refund of an extra charge is nobody's money.
 create or replace function tekil.send_obstacle(kind text, id uuid) returns text
@@ -16,7 +16,8 @@ begin
               from tekil.withdrawal w join tekil.merchant m on m.merchant_id = w.merchant_id where w.withdrawal_id = id);
     end if;
     return (
-        select coalesce((select min(s.reason) from tekil.short_account s where s.account_id = f.account_id), case
+        select coalesce((select min(case when not tekil.is_netted(f.operation_id) then s.reason end)
+                           from tekil.short_account s where s.account_id = f.account_id), case
                    when f.merchant_key is not null and (m.disabled or not m.refunds_allowed) then 'switched_off'
                    when (select true from tekil.reconciliation_case c where c.operation_id = f.operation_id
                          union all select true from tekil.dispute d where d.operation_id = f.operation_id limit 1)

@@ -1,3 +1,4 @@
+-- needs: ledger/normal_side
 -- Trigger with the rules of an account's row. A CHECK constraint would also run for every change of a balance.
 create or replace function tekil.check_account() returns trigger
     language plpgsql
@@ -7,13 +8,12 @@ declare
     broken constant text := case
         when new.kind not in ('customer', 'merchant', 'system') then 'kind'
         when new.purpose not in ('general', 'collection', 'funding', 'clearing', 'suspense', 'loss', 'fees', 'bank', 'receivable', 'adjustments',
-                             'reserve') then 'purpose'
+                             'reserve', 'merchant_bank', 'account_settlement', 'other_traffic', 'loans', 'opening', 'paid_out', 'exchange') then 'purpose'
         when (new.kind = 'system') = (new.purpose in ('general', 'collection')) then 'system_purpose'
         when (new.purpose = 'collection') <> (new.collection_of is not null) then 'collection_of'
         when (new.purpose = 'clearing') <> (new.provider_id is not null) then 'provider_id'
         when length(new.owner_name) not between 1 and 200 then 'owner_name'
-        when new.normal_side <> case when new.purpose in ('funding', 'clearing', 'loss', 'fees', 'bank', 'receivable', 'adjustments', 'reserve')
-                                 then 'debit' else 'credit' end then 'normal_side'
+        when new.normal_side <> tekil.normal_side(new.purpose) then 'normal_side'
         when new.status not in ('open', 'closed') then 'status'
         when new.posting_mode not in ('plain', 'sharded', 'append_only') then 'posting_mode'
         when new.posting_mode <> 'plain' and (new.may_overdraw or new.normal_side <> 'credit') then 'mode_of_account'

@@ -10,8 +10,9 @@ begin
     end if;
     broken := case
         when kind not in ('charge', 'funding', 'reversal', 'resolution', 'transfer', 'write_off', 'adjustment', 'chargeback', 'refund_failure',
-                          'fee', 'payout', 'debt', 'suspense', 'void', 'withdrawal', 'withdrawal_return') then 'kind'
-        when kind not in ('adjustment', 'chargeback', 'fee', 'debt', 'suspense')
+                          'fee', 'payout', 'debt', 'suspense', 'void', 'withdrawal', 'withdrawal_return', 'conversion', 'rounding', 'financing',
+                          'other_traffic', 'bank_entry', 'journal') then 'kind'
+        when kind not in ('adjustment', 'chargeback', 'fee', 'debt', 'suspense', 'conversion')
              and (kind in ('charge', 'reversal', 'resolution', 'refund_failure')) <> (operation_id is not null) then 'operation'
         when (kind = 'reversal') <> (reversal_of is not null) or reversal_of <> operation_id or reversal_of = transaction_id then 'reversal'
         when kind in ('charge', 'resolution') and operation_id <> transaction_id then 'single'

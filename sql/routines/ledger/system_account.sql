@@ -1,3 +1,4 @@
+-- needs: ledger/normal_side
 -- The system account of a purpose and currency, opened when first needed.
 create or replace function tekil.system_account(purpose text, currency text, provider_id bigint) returns bigint
     language plpgsql
@@ -9,7 +10,7 @@ declare
 begin
     insert into tekil.account (kind, purpose, owner_name, currency, normal_side, may_overdraw, provider_id)
     values ('system', system_account.purpose, system_account.purpose, system_account.currency,
-            case when system_account.purpose = 'suspense' then 'credit' else 'debit' end, true, system_account.provider_id)
+            tekil.normal_side(system_account.purpose), true, system_account.provider_id)
     on conflict do nothing;
     select a.account_id into strict found_id from tekil.account a
      where a.kind = 'system' and a.purpose = system_account.purpose and a.currency = system_account.currency

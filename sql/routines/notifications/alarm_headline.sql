@@ -20,6 +20,7 @@ select * from (values
     ('fetch_failing', 'Settlement data of %s cannot be fetched', null),
     ('fetch_rejected', 'Rows fetched from %s were rejected', 'Rows'),
     ('payout_late', 'Payouts from %s are late', 'Payouts'),
+    ('unsettled_withdrawal', 'Merchant %s withdrew money that is not settled', null),
     ('clock', 'The clock of engine %s is wrong', 'Offset in seconds'),
     ('secrets_key', 'The secrets key of an engine is missing or wrong (%s)', 'Engines'),
     ('refund', 'Refunds have no known outcome (%s)', 'Refunds'),

@@ -1,4 +1,4 @@
--- needs: operations/check_requests operations/start_requests operations/key_response payments/write_payments payments/refuse_duplicates payments/write_declines payments/utc_text stages/write_stages posting/post
+-- needs: refunds/reserve_netted unsettled/decline_unsettled operations/check_requests operations/start_requests operations/key_response payments/write_payments payments/refuse_duplicates payments/write_declines payments/utc_text stages/write_stages posting/post
 -- The one accept: checks a batch of claims of any kinds, reserves their money in one posting, and writes their rows. Safe to repeat.
 -- Outcomes: accepted | held (it awaits approval) | declined (with the response) | lost (the lease) | again (later); or duplicate or
 -- a kind's refusal, which free the key. only_payments: the batch holds nothing but new payments, which saves the other kinds' statements.
@@ -20,6 +20,7 @@ declare
                                          lease_epochs, instance, moment, request_bodies, provider_versions, lease, margin);
     decided tekil.accept_row[] := coalesce(batch.written, '{}');
     transactions tekil.transaction_row[] := batch.stages;
+    unsettled jsonb := '{}';
     verdicts jsonb;
     accepted int;
 begin
@@ -29,13 +30,20 @@ begin
           from tekil.refuse_duplicates(batch.losers, instance, moment) d;
     end if;
     if cardinality(requests) > 0 then
+        unsettled := tekil.decline_unsettled(requests);
         select transactions || array_agg(row (q.operation_id, replace(q.kind, 'refund', 'reversal'), q.payment_id, null, null)::tekil.transaction_row),
                batch.reservations || array_agg(row (q.operation_id, 'reservation', null, q.account_id, -q.amount_minor, q.currency, 'Active')::tekil.effect_row)
-          into transactions, batch.reservations from unnest(requests) q where q.refusal is null and q.kind in ('refund', 'withdrawal');
+          into transactions, batch.reservations from unnest(requests) q
+         where q.refusal is null and q.kind in ('refund', 'withdrawal') and not unsettled ? q.operation_id::text;
     end if;
     verdicts := tekil.post(transactions, batch.reservations, moment, true);
     if cardinality(requests) > 0 then
-        return query select s.*, null::smallint, null, null, null::bigint, null from tekil.start_requests(requests, verdicts, instance) s;
+        if verdicts <> '{}' then
+            verdicts := verdicts - array(select q.operation_id::text from unnest(requests) q
+                                          where case when q.kind = 'refund' and verdicts ? q.operation_id::text
+                                                     then tekil.reserve_netted(q.operation_id, q.payment_id, q.amount_minor, moment) end);
+        end if;
+        return query select s.*, null::smallint, null, null, null::bigint, null from tekil.start_requests(requests, verdicts || unsettled, instance) s;
     end if;
     if verdicts <> '{}' then
         for i in 1 .. cardinality(decided) loop

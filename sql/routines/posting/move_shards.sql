@@ -1,14 +1,23 @@
--- needs: ledger/effect_row
+-- needs: posting/draw_from_shards ledger/effect_row
 -- Moves the shards of these accounts by what effects post: what a reservation frees goes back to the shards it was drawn
 -- from, what is debited is drawn from what was freed, and what is credited beyond that goes to this connection's own shard.
--- The caller keeps the accounts' modes from changing.
+-- A debit without a reservation, such as a fee, is drawn from what is available. The caller keeps the accounts' modes from changing.
 create or replace function tekil.move_shards(effects tekil.effect_row[], accounts bigint[]) returns void
     language plpgsql
     set search_path = pg_catalog
 as $$
 declare
+    unreserved record;
     bad bigint;
 begin
+    for unreserved in
+        select e.account_id, -sum(e.amount_minor)::bigint as amount from unnest(effects) e where e.account_id = any (accounts)
+         group by e.account_id having bool_and(e.part = 'entry') and sum(e.amount_minor) < 0 order by e.account_id
+    loop
+        if (tekil.draw_from_shards(unreserved.account_id, null, array[unreserved.amount]))[1] then
+            accounts := array_remove(accounts, unreserved.account_id);
+        end if;
+    end loop;
     perform from tekil.account_shard s
      where s.account_id = any (accounts)
        and (s.shard = pg_backend_pid() % (select a.shards from tekil.account a where a.account_id = s.account_id)

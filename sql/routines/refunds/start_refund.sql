@@ -1,4 +1,4 @@
--- needs: refunds/refund_refusal refunds/write_refunds posting/post operations/schedule_operation operations/record_changes
+-- needs: refunds/reserve_netted refunds/refund_refusal refunds/write_refunds posting/post operations/schedule_operation operations/record_changes
 -- Starts a refund of a Completed payment, once for each id: its amount is reserved on the collection account and counted
 -- against the payment. An operator's refund has no claim yet, and is scheduled here.
 -- Outcomes: started | repeated (the same again: nothing moves) | other (the id is used for something else) | no_payment |
@@ -37,7 +37,9 @@ begin
     elsif tekil.post(array[row (refund_id, 'reversal', operation_id, null, null)::tekil.transaction_row],
         array[row (refund_id, 'reservation', null, paid.collection_account_id, -amount_minor, paid.currency, 'Active')::tekil.effect_row],
         moment, true) <> '{}' then
-        return 'insufficient';
+        if not tekil.reserve_netted(refund_id, operation_id, amount_minor, moment) then
+            return 'insufficient';
+        end if;
     end if;
     perform tekil.record_changes(array(select tekil.write_refunds(array[row (refund_id, 'refund', operation_id, merchant_key, requested_by,
         paid.collection_account_id, amount_minor, paid.currency, reason, null, null, null)::tekil.request_row], '{}', moment)), null, moment);

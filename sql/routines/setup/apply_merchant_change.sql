@@ -26,6 +26,7 @@ begin
                rate_per_second = case when change ? 'rate' then (change ->> 'rate')::int else m.rate_per_second end,
                refunds_allowed = coalesce((change ->> 'refunds')::boolean, m.refunds_allowed),
                withdrawals_allowed = coalesce((change ->> 'withdrawals')::boolean, m.withdrawals_allowed),
+               withdraws_settled_only = coalesce((change ->> 'settledOnly')::boolean, m.withdraws_settled_only),
                approve_above = case when change ? 'approveAbove' then (change ->> 'approveAbove')::numeric else m.approve_above end,
                daily_limit = case when change ? 'dailyLimit' then (change ->> 'dailyLimit')::numeric else m.daily_limit end,
                disabled = case action when 'disable' then true when 'enable' then false else m.disabled end

@@ -1,4 +1,4 @@
--- needs: setup/setup_entry setup/may_change_account setup/credentials_of setup/apply_fetch_change
+-- needs: setup/apply_owner_change setup/setup_entry setup/may_change_account setup/credentials_of setup/apply_fetch_change
 -- Applies a change that tekil.preview_setup has accepted. Returns the provider's number.
 create or replace function tekil.apply_provider_change(provider_name text, change jsonb, secret bytea) returns bigint
     language plpgsql
@@ -64,6 +64,7 @@ begin
            settlement_zone = wanted ->> 'zone', settlement_folder = wanted ->> 'folder',
            settlement_fee_percent = (wanted ->> 'feePercent')::numeric, settlement_fee_fixed = (wanted ->> 'feeFixed')::numeric
      where v.provider_id = id;
+    perform tekil.apply_owner_change(id, change) where change ?| '{feesPaidBy,payoutsTo,otherTraffic}';
     return id;
 end
 $$;

@@ -17,6 +17,9 @@ begin
         when change = 'revoke_grant' then
             case when account = (known ->> 'defaultAccountId')::bigint then tekil.setup_problem('accountId', 'default_account') end
         when provider.kind = 'internal' then tekil.setup_problem('grantedProvider', 'internal_provider')
+        when exists (select from tekil.provider v where v.name in (fields ->> 'provider', provider.name) and v.payout_merchant_id is not null
+                        and (v.payout_merchant_id is distinct from (known ->> 'merchantId')::bigint) <> (change = 'revoke_provider'))
+            then tekil.setup_problem(case when fields ? 'provider' then 'provider' else 'grantedProvider' end, 'pays_merchant')
         when change = 'revoke_provider' then tekil.setup_problem('grantedProvider',
             case when provider.name = known ->> 'provider' then 'default_provider'
                  when tekil.provider_is_shared(provider.provider_id) then 'shared_provider' end)

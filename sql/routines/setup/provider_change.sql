@@ -1,4 +1,4 @@
--- needs: setup/setup_problem setup/may_change_account
+-- needs: setup/sole_merchant setup/setup_problem setup/may_change_account
 -- Checks a change of a provider against its rows. `after` holds the settings that the change sets.
 create or replace function tekil.provider_change(change text, fields jsonb, known jsonb, out problem jsonb, out before jsonb,
     out after jsonb)
@@ -35,6 +35,8 @@ begin
             then tekil.setup_problem(case when merged ->> 'zone' is null then 'zone' else 'cutOff' end, 'required')
         when (merged ->> 'feePercent' is null) <> (merged ->> 'feeFixed' is null)
             then tekil.setup_problem(case when merged ->> 'feeFixed' is null then 'feeFixed' else 'feePercent' end, 'required')
+        when fields ->> 'payoutsTo' = 'merchant' and tekil.sole_merchant((known ->> 'providerId')::bigint) is null
+            then tekil.setup_problem('payoutsTo', 'one_merchant')
         when fields ->> 'folder' is not null and merged ->> 'profile' is null then tekil.setup_problem('profile', 'required')
         when exists (select from tekil.provider v where v.settlement_folder = fields ->> 'folder' and v.name <> known ->> 'name')
             then tekil.setup_problem('folder', 'folder') end;

@@ -13,7 +13,7 @@ select 'merchant' as noun, m.name as id, jsonb_build_object('merchantId', m.merc
            'defaultAccountId', m.default_account_id, 'provider', v.name, 'limit', trim_scale(m.amount_limit)::text,
            'rate', m.rate_per_second, 'refunds', m.refunds_allowed, 'withdrawals', m.withdrawals_allowed,
            'approveAbove', trim_scale(m.approve_above)::text, 'dailyLimit', trim_scale(m.daily_limit)::text,
-           'apiVersion', m.api_version, 'keyCreatedAt', tekil.utc_text(m.api_key_set_at),
+           'settledOnly', m.withdraws_settled_only, 'apiVersion', m.api_version, 'keyCreatedAt', tekil.utc_text(m.api_key_set_at),
            'oldKeyExpiresAt', (select tekil.utc_text(max(k.expires_at)) from tekil.merchant_old_key k
                                 where k.merchant_id = m.merchant_id and k.expires_at > statement_timestamp()),
            'providers', array(select a.provider from access a where a.merchant = m.name order by a.provider collate "C"),
@@ -42,6 +42,10 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
            'eventSecret', tekil.secret_status(s.events_secret),
            'connection', case when t.provider_id is not null then coalesce(t.result, 'waiting') end, 'connectionDetail', t.detail,
            'connectionTestedAt', tekil.utc_text(t.requested_at))
+       || case when v.kind = 'internal' then '{}' else jsonb_build_object(
+           'feesPaidBy', case when v.merchant_pays_fees then 'merchant' else 'operator' end,
+           'payoutsTo', case when v.payout_merchant_id is null then 'operator' else 'merchant' end,
+           'otherTraffic', case when v.expects_other_traffic then 'expected' else 'none' end) end
        || case when v.kind not in ('stripe', 'iyzico') then '{}' else jsonb_build_object(
            'fetchFrom', f.starts_on, 'fetchEveryMs', (extract(epoch from coalesce(f.every, '1 hour')) * 1000)::bigint,
            'fetchStatus', case when f.starts_on is null then 'off' when f.failing_since is not null then 'failing'

@@ -25,7 +25,7 @@ begin
                     then tekil.setup_problem(field, 'range') || jsonb_build_object('atLeast', lower(bounds), 'atMost', upper(bounds) - 1) end;
     end if;
     return tekil.setup_problem(field, case
-        when field in ('refunds', 'withdrawals', 'notFoundFinal', 'sameAccount', 'allowPrivate', 'allowForeignAccount') then
+        when field in ('refunds', 'withdrawals', 'settledOnly', 'notFoundFinal', 'sameAccount', 'allowPrivate', 'allowForeignAccount') then
             case when jsonb_typeof(value) <> 'boolean' then 'choice' end
         when field in ('accountId', 'defaultAccountId') then case when whole is null then 'no_account' end
         when field = 'definiteRefusals' then
@@ -54,6 +54,8 @@ begin
             case when given !~ ('^' || address || '( *, *' || address || ')*$') or given ~ '[^,]{255}'
                       or cardinality(string_to_array(given, ',')) > 20 then 'mail_addresses' end
         when field = 'capability' then case when given not in ('idempotent,inquiry', 'idempotent', 'inquiry', 'none') then 'choice' end
+        when field in ('feesPaidBy', 'payoutsTo') then case when given not in ('operator', 'merchant') then 'choice' end
+        when field = 'otherTraffic' then case when given not in ('none', 'expected') then 'choice' end
         when field = 'accountKind' then case when given not in ('customer', 'merchant') then 'choice' end
         when field = 'role' then case when not exists (select from tekil.operator_role r where r.role = given) then 'choice' end
         when field = 'currency' then case when not exists (select from tekil.currency c where c.code = given) then 'currency' end

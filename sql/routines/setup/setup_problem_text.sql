@@ -41,6 +41,8 @@ select * from (values
     ('default_provider', 'this is the merchant''s default provider; choose another default provider first'),
     ('internal_provider', 'every merchant may use an internal provider, so it needs no grant'),
     ('shared_provider', 'every merchant may use this provider until it is granted to one; grant it to its owner instead'),
+    ('one_merchant', 'payouts can go to a merchant only if exactly one merchant may use this provider'),
+    ('pays_merchant', 'this provider pays out to its one merchant; have it pay out to the operator first'),
     ('no_customer', 'this merchant has no payment or wallet with exactly this customer id'),
     ('open_payment', 'this customer has a payment that is still Processing or Unknown'),
     ('open_withdrawal', 'this customer has a withdrawal that is still Processing or Unknown'),

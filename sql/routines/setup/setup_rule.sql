@@ -8,9 +8,9 @@ as $$
     select r.required::text[], r.optional::text[], r.secret, r.needs_approval
       from (values
         ('change_merchant', 'add',             '{provider}', '{defaultAccountId,allowForeignAccount,limit,rate,refunds,withdrawals,'
-            'approveAbove,dailyLimit}', 'key_hash', true),
+            'approveAbove,dailyLimit,settledOnly}', 'key_hash', true),
         ('change_merchant', 'set',             '{}', '{defaultAccountId,allowForeignAccount,provider,limit,rate,refunds,withdrawals,'
-            'approveAbove,dailyLimit,apiVersion}', null, true),
+            'approveAbove,dailyLimit,settledOnly,apiVersion}', null, true),
         ('change_merchant', 'enable',          '{}', '{}', null, true),
         ('change_merchant', 'disable',         '{}', '{}', null, false),
         ('change_merchant', 'rotate_key',      '{overlapMs}', '{}', 'key_hash', true),
@@ -21,10 +21,10 @@ as $$
         ('change_merchant', 'grant_provider',  '{grantedProvider}', '{}', null, true),
         ('change_merchant', 'revoke_provider', '{grantedProvider}', '{}', null, false),
         ('change_merchant', 'erase_customer',  '{customerId}', '{}', null, true),
-        ('change_provider', 'add',             '{}', '{providerKind,url,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
+        ('change_provider', 'add',             '{}', '{providerKind,url,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,feesPaidBy,payoutsTo,'
             'features,publicUrl,rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'set',             '{}', '{url,sameAccount,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
-            'maxConcurrency,definiteRefusals,profile,cutOff,zone,folder,feePercent,feeFixed,fetchFrom,fetchEveryMs,'
+            'maxConcurrency,definiteRefusals,profile,cutOff,zone,folder,feePercent,feeFixed,fetchFrom,fetchEveryMs,feesPaidBy,payoutsTo,otherTraffic,'
             'features,publicUrl,rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'test',            '{}', '{}', null, false),
         ('change_provider', 'fetch',           '{}', '{}', null, false),

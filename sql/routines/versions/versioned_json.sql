@@ -1,4 +1,4 @@
--- needs: versions/with_members corrections/with_correction overview/pending_operation payments/amount_text
+-- needs: clearing/merchant_fee unsettled/withdrawable versions/with_members corrections/with_correction overview/pending_operation payments/amount_text
 -- An object as its merchant's API version shows it. `body` is version 1's JSON, whose first member identifies the object.
 -- Every member of version 2 is added here, so a reader that does not call this, such as an older engine, serves version 1.
 create or replace function tekil.versioned_json(merchant bigint, body text) returns text
@@ -9,16 +9,18 @@ declare
     id_member constant text := split_part(body, '"', 2);
     object uuid;
     account bigint;
+    exponent smallint;
     members text;
 begin
     if (select m.api_version from tekil.merchant m where m.merchant_id = merchant) = 1 then
         return body;
     elsif id_member = 'accountId' then
         account := btrim(split_part(body, '"', 3), ':,');
+        exponent := (select c.exponent from tekil.currency c where c.code = body::json ->> 'currency');
         return tekil.with_members(body, ',"held":"' || tekil.amount_text(
             (select coalesce(sum(r.amount_minor), 0)::bigint from tekil.stored_reservation r
-              where r.account_id = account and r.is_indexed and r.status = 'Active' and r.holder = 'case'),
-            (select c.exponent from tekil.currency c where c.code = body::json ->> 'currency')) || '"');
+              where r.account_id = account and r.is_indexed and r.status = 'Active' and r.holder = 'case'), exponent)
+            || '","withdrawable":"' || tekil.amount_text(tekil.withdrawable(merchant, account), exponent) || '"');
     elsif body !~ '^\{"(operation|refund|withdrawal)Id":"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"' or right(body, 1) <> '}' then
         return body; -- also a damaged message, which must not fail its batch
     end if;
@@ -26,7 +28,8 @@ begin
     if id_member = 'operationId' then
         select concat(',"customerId":' || to_json(o.customer_id), ',"paymentType":' || to_json(o.payment_type),
                       ',"provider":' || (select to_json(v.name) from tekil.provider v where v.provider_id = o.provider_id),
-                      ',"creditAccountId":' || o.wallet) into members
+                      ',"creditAccountId":' || o.wallet,
+                      (select tekil.merchant_fee(object) from tekil.settlement_line l where l.payment_id = object limit 1)) into members
           from (select p.customer_id, p.payment_type, p.provider_id, case p.source when 'top_up' then p.collection_account_id end as wallet
                   from tekil.payment p where p.operation_id = object
                 union all

@@ -14,20 +14,6 @@ class ClosingBooks : public ShopBooks {
 public:
     ClosingBooks() { moveTo("2024-03-01 12:00+03"); }
 
-    // Dates everything that was written since the last call.
-    void moveTo(const std::string& moment) const
-    {
-        std::string updates = "begin; set local session_replication_role = replica;";
-        for (const auto& [table, column] :
-             {std::pair("ledger_entry", "posted_at"), std::pair("ledger_transaction", "posted_at"),
-              std::pair("payment", "created_at"), std::pair("payment", "completed_at"),
-              std::pair("refund", "created_at"), std::pair("idempotency_record", "created_at"),
-              std::pair("reconciliation_case", "opened_at"), std::pair("settlement_file", "imported_at"),
-              std::pair("clearing_open_item", "since"), std::pair("case_amount_change", "changed_at")})
-            updates += "update tekil."s + table + " set " + column + " = " + test::quoted(moment) + " where " + column
-                       + " > now() - interval '1 hour';";
-        sql(updates + "commit");
-    }
     // "kind amount note" of each item.
     std::string checklist(const std::string& day)
     {
@@ -44,16 +30,6 @@ public:
     static Ask closing(const std::string& day)
     {
         return {.kind = "close_day", .object = day, .evidence = "{}", .reasonCode = "reviewed"};
-    }
-    // The state after the executions that a close needs if nothing holds it up.
-    std::string executeClose()
-    {
-        std::string state = "later";
-        for (int step = 0; step < 5 && state == "later"; ++step) {
-            sql("update tekil.action_request set locked_until = null where state = 'approved'");
-            state = execute();
-        }
-        return state;
     }
     std::string close(const std::string& day)
     {
@@ -261,6 +237,9 @@ private Q_SLOTS:
     {
         ClosingBooks books;
         books.report(ShopBooks::row(1, "charge", books.paid, 10'000));
+        QCOMPARE(books.checklist("2024-03-01"), ""s);
+        books.pay("not listed", 500);
+        books.moveTo("2024-03-01 12:00+03");
         books.sql("update tekil.settlement_file set covers_from = '2024-02-29Z', covers_to = '2024-03-01 09:00Z'");
         QCOMPARE(books.checklist("2024-03-01"), "missing_file"s);
         books.sql("update tekil.settlement_file set covers_to = '2024-03-01 09:01Z'");
@@ -475,11 +454,13 @@ private Q_SLOTS:
                  journal + "total" + day + ",,,,TRY,10100.00,10100.00,4,4\nend" + day + ",,,,,,,,4\n");
         const std::string detailed = books.csv("2024-03-01", "detailed-journal"), id = books.paid.id.text();
         QVERIFY2(detailed.find(line + id + ",1,2024-03-01T09:00:00.000000Z,2000," + std::to_string(books.account)
-                               + ",Tekil charge of payment " + id + ",TRY,100.00,,\n")
+                               + ",Tekil charge of payment " + id + ",TRY,100.00,,,2024-03-01," + books.paid.invoice
+                               + ",,shop,bank,\n")
                      != std::string::npos,
                  detailed.c_str());
-        QVERIFY2(detailed.ends_with("total" + day + ",,,,,,TRY,10100.00,10100.00,4\nend" + day + ",,,,,,,,,4\n"),
-                 detailed.c_str());
+        QVERIFY2(
+            detailed.ends_with("total" + day + ",,,,,,TRY,10100.00,10100.00,4,,,,,,\nend" + day + ",,,,,,,,,4,,,,,,\n"),
+            detailed.c_str());
 
         // A correction falls in the open day.
         books.refundWhole(Uuid::next(), 10'000);

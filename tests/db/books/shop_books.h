@@ -147,6 +147,30 @@ public:
         apply();
         return state;
     }
+    // Dates everything that was written since the last call.
+    void moveTo(const std::string& moment) const
+    {
+        std::string updates = "begin; set local session_replication_role = replica;";
+        for (const auto& [table, column] :
+             {std::pair("ledger_entry", "posted_at"), std::pair("ledger_transaction", "posted_at"),
+              std::pair("payment", "created_at"), std::pair("payment", "completed_at"),
+              std::pair("refund", "created_at"), std::pair("idempotency_record", "created_at"),
+              std::pair("reconciliation_case", "opened_at"), std::pair("settlement_file", "imported_at"),
+              std::pair("clearing_open_item", "since"), std::pair("case_amount_change", "changed_at")})
+            updates += "update tekil."s + table + " set " + column + " = " + test::quoted(moment) + " where " + column
+                       + " > now() - interval '1 hour';";
+        sql(updates + "commit");
+    }
+    // The state after the executions that a close needs if nothing holds it up.
+    std::string executeClose()
+    {
+        std::string state = "later";
+        for (int step = 0; step < 5 && state == "later"; ++step) {
+            sql("update tekil.action_request set locked_until = null where state = 'approved'");
+            state = execute();
+        }
+        return state;
+    }
     std::string caseOf(const std::string& kind) const
     {
         return sql("select min(case_id) from tekil.reconciliation_case where state = 'open' and kind = "

@@ -211,7 +211,7 @@ private Q_SLOTS:
                                .replace(u"B7"_s, u"B8"_s)
                                .toStdString());
         QCOMPARE(m_shop->books.sql("select count(*) from tekil.open_deposit"), "1"s);
-        QCOMPARE(m_shop->books.system(), "clearing 6000"s);
+        QCOMPARE(m_shop->books.system(), "bank -3000, clearing 6000, paid_out 3000"s);
     }
 
     void aStripePayoutLeavesClearingOnce_data()
@@ -237,7 +237,7 @@ private Q_SLOTS:
         m_shop->books.apply();
         QCOMPARE(m_shop->books.sql("select outcome from tekil.payout_standing"), "payout_arrived"s);
         QCOMPARE(m_shop->books.system() + "; " + m_shop->clearingItems() + m_shop->books.openCases(),
-                 "clearing -2000; reported -3000, reported 5000"s);
+                 "bank -3000, clearing -2000, paid_out 3000; reported -3000, reported 5000"s);
     }
 
     void aVoidTakesBackAReturnByAPayoutsStatus()

@@ -55,9 +55,9 @@ public:
         const auto rows = must(db::runBatch(books.engine, sql::payments::target, {wanted.arguments()}));
         return from(std::get<operations::Submission>(wanted.resolve(rows, 0)));
     }
-    OperationPtr payment(const std::string& key, const std::string& members)
+    OperationPtr payment(const std::string& key, const std::string& members, const std::string& currency = "TRY")
     {
-        const auto request = must(payments::readPaymentRequest(R"({"currency":"TRY",)" + members + "}"));
+        const auto request = must(payments::readPaymentRequest(R"({"currency":")" + currency + "\"," + members + "}"));
         return from(
             {.merchantId = books.merchant, .key = key, .request = request, .hash = payments::canonicalHash(request)});
     }

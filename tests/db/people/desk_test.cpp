@@ -316,6 +316,9 @@ void DeskTest::everyRefusalIsGivenOnce()
     seen.insert({"login_unbound", "needs_superuser", "contrary_evidence"}); // in IdentityTest and EvidenceTest
     seen.insert({"refund_at_provider", "refund_reported"}); // in ExtraChargesTest
     seen.insert("account_unusable"); // in SuspenseTest
+    seen.insert({"voucher_invalid", "voucher_used", "lines_invalid", "date_invalid", "entry_unbalanced",
+                 "entry_overdraws", "account_invalid", "account_controlled", "item_mismatch",
+                 "item_has_case"}); // in JournalTest
     seen.insert({"day_closed", "day_not_ended", "items_open", "postings_open"}); // in DayCloseTest
     for (const std::string_view each : kActionCodes)
         if (!seen.contains(std::string(each)))

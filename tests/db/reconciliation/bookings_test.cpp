@@ -315,11 +315,14 @@ private Q_SLOTS:
         QCOMPARE(book(), "clearing -4000, collection 4000"s);
     }
 
-    void aFeeVarianceIsBooked()
+    void aFeeVarianceIsBookedOnlyForAFileOfAnEarlierRelease()
     {
         m_desk->sql("update tekil.provider set settlement_fee_percent = 2, settlement_fee_fixed = 0");
         import(*m_desk, kBreakdownColumns
                             + "Capture,CAP-1,act_1,1,po_1,351.00,-9.02,341.98,TRY,2026-03-05T10:00:00,2026-03-07\n"s);
+        QCOMPARE(m_desk->sql("select available_minor from tekil.account where purpose = 'fees'"), "902"s);
+        QCOMPARE(book(), "nothing to book"s);
+        m_desk->sql("update tekil.settlement_file set is_posted_whole = false");
         QCOMPARE(book(), "suspense -200, clearing 200"s);
     }
 

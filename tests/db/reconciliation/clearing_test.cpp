@@ -153,7 +153,8 @@ private Q_SLOTS:
     {
         must(importInto(*m_books, "balance_transaction_id,created_utc,currency,reporting_category,gross,"
                                   "fee,net\ntxn_1,2026-04-01 10:00:00,try,other_adjustment,-5.00,0.50,-5.50\n"));
-        m_books->sql("select tekil.clear_lines(f, array(select line_id from tekil.settlement_line), 'engine') from "
+        m_books->sql("select tekil.post_settlement(provider_id, tekil.note_lines(f, array(select line_id from "
+                     "tekil.settlement_line), tekil.owners_of_lines(provider_id, '{}')), 'engine') from "
                      "tekil.settlement_file f");
         for (int pass = 0; pass < 2; ++pass) {
             m_books->sql("update tekil.settlement_file set cleared_line = 0");

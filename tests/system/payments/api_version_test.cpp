@@ -53,6 +53,7 @@ private Q_SLOTS:
             QVERIFY(lists("/payments", expected));
             QCOMPARE(lists(wallet, "held"), isNew);
             QCOMPARE(lists("/balances", "held"), isNew);
+            QCOMPARE(lists("/balances", "withdrawable"), isNew);
             QCOMPARE(m_shop->postTo("/payments", body, "K").body, first.body);
             QCOMPARE(m_shop->postTo("/accounts", ApiShop::kNewWallet, "W").body, opened.body);
         }

@@ -96,17 +96,17 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(balances(lab), "clearing 9900 fees 100 bank 0 suspense 0 "s, 20'000);
     }
 
-    void onlyTheShareOfTokenPaymentsIsPosted()
+    void onlyTheShareOfTokenPaymentsLeavesClearing()
     {
         ProviderLab lab;
         const Reply byAccount = lab.post(payment("40.00"), freshKey()), byToken = lab.pay("bank", "60.00");
         import(lab, "bank",
                report({{byAccount, "charge,40.00,1.00,39.00"}, {byToken, "charge,60.00,2.00,58.00"}}, "po_1000001"));
         deposit(lab, "bank", "97,00", "PAYOUT po_1000001");
-        QTRY_COMPARE_WITH_TIMEOUT(balances(lab), "clearing 0 fees 200 bank 5800 suspense 0 "s, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(balances(lab), "clearing 0 fees 300 bank 9700 suspense 0 "s, 20'000);
         lab.owner("select tekil.reverse_arrival(arrival_id, 'test', 'wrong') from tekil.payout_arrival; "
                   "update tekil.payout set next_at = 'infinity'");
-        QTRY_COMPARE_WITH_TIMEOUT(balances(lab), "clearing 5800 fees 200 bank 0 suspense 0 "s, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(balances(lab), "clearing 5800 fees 300 bank 0 suspense 0 "s, 20'000);
         QCOMPARE(lab.judgeAll(), ""s);
     }
 

@@ -1,4 +1,4 @@
--- needs: clearing/report/payment_clearing_items clearing/report/withdrawal_clearing_items settlement/withdrawals/is_withdrawal
+-- needs: clearing/payouts/pays_only_tokens clearing/report/payment_clearing_items clearing/report/withdrawal_clearing_items settlement/withdrawals/is_withdrawal
 -- The open clearing items that are not stored: those of payments that have just changed, of lines and bookings without a payment, of
 -- payouts, and of reports. It reads one row of each file and payout, and no settled payment or line.
 -- Few reports say which payout pays a line, so payouts are taken to pay the oldest reports first.
@@ -9,13 +9,14 @@ create or replace function tekil.live_clearing_items()
     set jit = off
 as $$
     with providers as materialized (
-        select v.provider_id, k.funds = 'token' as takes_only_tokens from tekil.provider v join tekil.provider_kind k using (kind)
-         where k.funds = 'token' or exists (select from tekil.account a where a.kind = 'system' and a.provider_id = v.provider_id)),
+        select v.provider_id, v.kind, tekil.pays_only_tokens(v.provider_id) as pays_only_tokens from tekil.provider v
+         where tekil.uses_clearing(v.provider_id) or exists (select from tekil.clearing_file f where f.provider_id = v.provider_id)),
     payouts as materialized (
         select p.provider_id, p.currency, p.payout_id, coalesce(p.names[1], p.merchant_no) as reference, p.written_off_minor,
                least(p.pays_on::timestamptz, f.imported_at) as since, coalesce(c.posted_minor, 0) as posted_minor,
                case when exists (select from tekil.payout_failure x where x.payout_id = p.payout_id) or tekil.is_withdrawal(p) then 0
-                    when v.takes_only_tokens then p.amount_minor else coalesce(c.claimed_minor, 0) end as claimed_minor
+                    when v.kind <> 'generic' or c.is_whole or v.pays_only_tokens and c.is_due is not false then p.amount_minor
+                    else coalesce(c.claimed_minor, 0) end as claimed_minor, coalesce(c.rounding_minor, 0) as rounding_minor
           from providers v
           join tekil.payout p using (provider_id)
           join tekil.settlement_file f on f.file_id = p.file_id and f.consequences <> 'held'
@@ -23,7 +24,8 @@ as $$
     unpaid as materialized (
         select x.provider_id, x.currency, sum(x.amount_minor) as amount_minor, max(x.since) as since
           from (select f.provider_id, f.currency, f.net_minor as amount_minor, null::timestamptz as since from tekil.clearing_file f
-                union all select p.provider_id, p.currency, -p.claimed_minor, p.since from payouts p) x
+                union all select p.provider_id, p.currency, -p.claimed_minor - p.rounding_minor, p.since from payouts p
+                union all select j.provider_id, j.currency, j.amount_minor, j.posted_at from tekil.journal_line j where j.item_subject is null) x
          group by x.provider_id, x.currency having sum(x.amount_minor) <> 0),
     -- From the newest report back, until they cover what is unpaid.
     newest as (
@@ -36,7 +38,7 @@ as $$
                         over (partition by n.provider_id, n.currency) as oldest_id
           from newest n),
     nameless as (
-        select l.provider_id, c.currency, l.line_id, null::bigint as case_id, -c.claimed_minor as amount_minor, false as is_booking, l.file_id,
+        select l.provider_id, c.currency, l.line_id, null::bigint as case_id, -c.amount_minor as amount_minor, false as is_booking, l.file_id,
                l.provider_ref
           from providers v
          cross join lateral (
@@ -48,8 +50,8 @@ as $$
              union all
              select * from tekil.settlement_line x
               where x.provider_id = v.provider_id and x.withdrawal_id is null and x.kind in ('withdrawal', 'withdrawal_return')) l
-         cross join lateral (select * from tekil.clearing_line x where x.line_id = l.line_id offset 0) c
-         where (v.takes_only_tokens or l.kind in ('withdrawal', 'withdrawal_return')) and c.claimed_minor <> 0
+         cross join lateral (select x.currency, sum(x.amount_minor) as amount_minor from tekil.line_claim x where x.line_id = l.line_id group by x.currency) c
+         where c.amount_minor <> 0
         union all
         select b.provider_id, b.currency, coalesce(b.line_id, k.line_id), b.case_id, b.amount_minor, true, null, coalesce(l.provider_ref, b.reference)
           from tekil.case_booking b join tekil.reconciliation_case k using (case_id)
@@ -82,7 +84,11 @@ as $$
            case when c.file_id = c.oldest_id then c.rest_minor else c.net_minor end::bigint, f.imported_at
       from covering c join tekil.settlement_file f using (file_id) where c.file_id >= c.oldest_id
     union all
-    select u.provider_id, u.currency, 'unreported_payout', 'provider/' || u.provider_id, null, u.amount_minor::bigint, u.since
+    select u.provider_id, u.currency,
+           case when u.amount_minor * (select sum(j.amount_minor) from tekil.journal_line j
+                                        where (j.provider_id, j.currency) = (u.provider_id, u.currency) and j.item_subject is null) > 0
+                then 'balance' else 'unreported_payout' end,
+           'provider/' || u.provider_id, null, u.amount_minor::bigint, u.since
       from unpaid u where not exists (select from covering c where (c.provider_id, c.currency) = (u.provider_id, u.currency) and c.oldest_id is not null)
 $$;
 revoke all on function tekil.live_clearing_items() from public;

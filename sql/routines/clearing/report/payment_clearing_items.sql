@@ -1,3 +1,4 @@
+-- needs: clearing/report/line_claim
 -- The open clearing items of these payments, from their own records: what Tekil recorded and operators booked, less what reports list.
 -- A payment whose parts add up to zero has none. See tekil.clearing_item for the kinds.
 create or replace function tekil.payment_clearing_items(payment_ids uuid[]) returns setof tekil.clearing_open_item
@@ -12,7 +13,8 @@ declare
 begin
     for result in
     with parts as (
-        select p.operation_id, p.provider_id, p.invoice_id, m.currency, m.part, m.source, m.amount_minor, m.since,
+        select p.operation_id, p.provider_id, p.invoice_id, m.currency, m.part, m.source, m.amount_minor, m.since, p.merchant_id,
+               case when p.source <> 'account' and m.currency = p.currency then p.collection_account_id end as account_id,
                bool_or(m.currency <> p.currency and m.source = 'line') over (partition by p.operation_id) as is_converted,
                sum(m.amount_minor) over (partition by p.operation_id, m.currency) as total_minor
           from (select distinct x from unnest(payment_ids) x) i (operation_id)
@@ -49,11 +51,14 @@ begin
               where e.transaction_id = p.operation_id and e.line = 4 and t.kind = 'resolution'
              union all
              select case when l.kind like 'chargeback%' then 'dispute' when l.kind in ('sale', 'capture_reversal') then 'charge' else 'refund' end,
-                    'line', -c.claimed_minor, c.currency, (select f.imported_at from tekil.settlement_file f where f.file_id = l.file_id)
-               from tekil.settlement_line l join tekil.clearing_line c using (line_id)
-              where l.payment_id = p.operation_id and c.claimed_minor <> 0) m (part, source, amount_minor, currency, since)),
+                    'line', -c.amount_minor, c.currency, (select f.imported_at from tekil.settlement_file f where f.file_id = l.file_id)
+               from tekil.settlement_line l
+              cross join lateral (select x.currency, sum(x.amount_minor)::bigint as amount_minor from tekil.line_claim x
+                                   where x.line_id = l.line_id group by x.currency) c
+              where l.payment_id = p.operation_id and c.amount_minor <> 0) m (part, source, amount_minor, currency, since)),
     open as (
         select x.operation_id, x.provider_id, x.currency, x.invoice_id, sum(x.amount_minor) as amount_minor, min(x.since) as since,
+               min(x.merchant_id) as merchant_id, min(x.account_id) as account_id,
                case when x.is_converted then 'conversion'
                     when sum(x.amount_minor) filter (where x.source = 'booking') <> 0 then 'booking'
                     when abs(sum(x.amount_minor) filter (where x.source = 'line'))
@@ -62,7 +67,7 @@ begin
           from parts x where x.total_minor <> 0
          group by x.operation_id, x.provider_id, x.currency, x.invoice_id, x.is_converted, x.part)
     select o.operation_id, o.provider_id, o.currency, o.kind, o.invoice_id, sum(o.amount_minor)::bigint,
-           coalesce(min(o.since) filter (where o.amount_minor <> 0), now())
+           coalesce(min(o.since) filter (where o.amount_minor <> 0), now()), min(o.merchant_id), min(o.account_id) filter (where o.kind <> 'conversion')
       from open o group by o.operation_id, o.provider_id, o.currency, o.kind, o.invoice_id having sum(o.amount_minor) <> 0
     loop
         return next result;

@@ -1,4 +1,4 @@
--- needs: clearing/report/payment_clearing_items clearing/report/withdrawal_clearing_items settlement/withdrawals/name_late_withdrawals
+-- needs: clearing/post_bank_entries unsettled/flag_unsettled_withdrawals clearing/report/payment_clearing_items clearing/report/withdrawal_clearing_items settlement/withdrawals/name_late_withdrawals
 -- Stores the open items of a batch of changed payments and withdrawals. Returns whether more are queued. One engine does it at a time; readers and the
 -- queue's writers never wait for it.
 create or replace function tekil.refresh_clearing_items(most int) returns boolean
@@ -14,6 +14,8 @@ begin
         return false;
     end if;
     perform tekil.name_late_withdrawals(ids);
+    perform tekil.flag_unsettled_withdrawals(ids);
+    perform tekil.post_bank_entries(ids, 'bank statement');
     delete from tekil.clearing_change c where c.operation_id = any (ids);
     delete from tekil.clearing_open_item i where i.operation_id = any (ids);
     insert into tekil.clearing_open_item select * from tekil.payment_clearing_items(ids) union all select * from tekil.withdrawal_clearing_items(ids);

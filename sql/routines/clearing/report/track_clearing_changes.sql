@@ -59,17 +59,20 @@ create or replace function tekil.follow_clearing_lines() returns trigger
 as $$
 begin
     with lines as materialized (
-        select c.*, coalesce(l.payment_id, l.withdrawal_id) as payment_id, coalesce(l.fee_currency, c.currency) as fee_currency
+        select c.*, coalesce(l.payment_id, l.withdrawal_id) as payment_id, coalesce(l.fee_currency, c.currency) as fee_currency, l.value_date
           from changed c cross join lateral (select * from tekil.settlement_line x where x.line_id = c.line_id offset 0) l),
     queued as (
         insert into tekil.clearing_change (operation_id)
         select distinct l.payment_id from lines l where l.payment_id is not null and l.claimed_minor <> 0)
-    insert into tekil.clearing_file as f (file_id, currency, provider_id, net_minor)
-    select l.file_id, m.currency, l.provider_id, tg_argv[0]::int * sum(m.amount_minor)
+    insert into tekil.clearing_file as f (file_id, currency, provider_id, net_minor, has_fractions, available_on)
+    select l.file_id, m.currency, l.provider_id, tg_argv[0]::int * sum(m.amount_minor), count(l.fraction) > 0, max(l.value_date)
       from lines l
-     cross join lateral (values (l.currency, l.claimed_minor - l.adjusted_minor), (l.fee_currency, -l.fee_minor)) m (currency, amount_minor)
+     cross join lateral (values (l.currency, coalesce(l.claimed_minor, 0) - coalesce(l.adjusted_minor, 0) + l.added_minor),
+                                (l.fee_currency, -l.fee_minor)) m (currency, amount_minor)
      where m.amount_minor <> 0 group by l.file_id, m.currency, l.provider_id order by l.file_id, m.currency
-    on conflict (file_id, currency) do update set net_minor = f.net_minor + excluded.net_minor;
+    on conflict (file_id, currency) do update
+       set net_minor = f.net_minor + excluded.net_minor, has_fractions = f.has_fractions or excluded.has_fractions,
+           available_on = greatest(f.available_on, excluded.available_on);
     return null;
 end
 $$;

@@ -1,8 +1,10 @@
--- needs: withdrawals/withdrawn_minor
--- The open clearing items of these withdrawals: what is posted for each, less what reports list.
+-- needs: clearing/report/line_claim clearing/posting/posted_leg withdrawals/withdrawn_minor
+-- The open clearing items of these withdrawals: what is posted for each, less what reports list or the bank account has paid.
 create or replace function tekil.withdrawal_clearing_items(ids uuid[]) returns setof tekil.clearing_open_item
     language plpgsql stable
     set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
 as $$
 #variable_conflict use_column
 declare
@@ -15,8 +17,13 @@ begin
      cross join lateral (
          select w.currency, -tekil.withdrawn_minor(w.withdrawal_id) as amount_minor
          union all
-         select c.currency, -c.claimed_minor from tekil.settlement_line l join tekil.clearing_line c using (line_id)
-          where l.withdrawal_id = w.withdrawal_id) m
+         select c.currency, -c.amount_minor from tekil.settlement_line l
+          cross join lateral (select x.currency, x.amount_minor from tekil.line_claim x where x.line_id = l.line_id
+                              union all
+                              select x.currency, x.added_minor from tekil.clearing_line x where x.line_id = l.line_id and l.kind <> 'payout' offset 0) c
+          where l.withdrawal_id = w.withdrawal_id
+         union all
+         select p.currency, -p.amount_minor from tekil.posted_leg p where p.withdrawal_id = w.withdrawal_id and p.part = 'bank_entry') m
      group by w.withdrawal_id, w.provider_id, m.currency, w.reference, w.completed_at, w.created_at having sum(m.amount_minor) <> 0
     loop
         return next result;
@@ -24,4 +31,3 @@ begin
 end
 $$;
 revoke all on function tekil.withdrawal_clearing_items from public;
-grant execute on function tekil.withdrawal_clearing_items to tekil_engine;

@@ -199,7 +199,7 @@ begin
                    l.other_refs ->> 'modification' = g.other_refs::jsonb ->> 'modification'
                        and ((l.kind, coalesce(l.settled_minor, l.amount_minor), coalesce(l.settled_currency, l.currency))
                             = (g.kind, coalesce(g.settled, g.amount), coalesce(g.settled_currency, g.currency))
-                            or l.provider_type = 'payout_reversal' and abs(l.amount_minor) = abs(g.amount))
+                            or l.provider_type in ('payout_reversal', 'payout_failure', 'payout_cancel') and abs(l.amount_minor) = abs(g.amount))
                        and (l.settled_minor is null or g.settled is null or (l.amount_minor, l.currency) = (g.amount, g.currency))
                        and (l.fee_minor <> g.fee or l.net_minor <> g.net or l.merchant_ref <> g.merchant_ref) is not true
                        and (is_transactions or (select h.kind = 'transactions' from tekil.settlement_file h where h.file_id = l.file_id))

@@ -24,7 +24,8 @@ begin
                and l.payment_id is null and l.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')
                and (l.provider_ref = late.reference and late.is_staged
                     or exists (select from tekil.aliased_charge(l.provider_id, l.provider_ref, l.other_refs ->> 'modification', null)))
-               and (c.state = 'pending' or exists (select from tekil.reconciliation_case k where k.line_id = l.line_id and k.state = 'open'))
+               and (c.state = 'pending' or exists (select from tekil.reconciliation_case k where k.line_id = l.line_id and k.state = 'open')
+                    or c.outcome = 'other_traffic' or exists (select from tekil.settlement_posting s where s.line_id = l.line_id and s.part = 'other_traffic'))
              order by c.consequence_id for update of c);
         update tekil.settlement_line l set payment_id = late.operation_id, named_by = 'provider' where l.line_id = any (named);
         update tekil.settlement_line l

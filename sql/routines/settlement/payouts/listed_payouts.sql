@@ -18,7 +18,8 @@ as $$
                           group by x.line_id) i
      cross join lateral (select * from tekil.settlement_line x where x.line_id = i.line_id offset 0) l
      cross join lateral (select coalesce(l.net_minor, coalesce(l.settled_minor, l.amount_minor) - coalesce(l.fee_minor, 0)) as moved) m
-     where not (l.kind = 'payout' and (l.provider_ref = n.reference or l.provider_ref is null and l.provider_type <> 'payout_reversal'))
+     where not (l.kind = 'payout' and (l.provider_ref = n.reference
+                                       or l.provider_ref is null and l.provider_type not in ('payout_reversal', 'payout_failure', 'payout_cancel')))
      group by 1, 2
 $$;
 revoke all on function tekil.listed_payouts(bigint) from public;

@@ -1,4 +1,4 @@
--- needs: settlement/void/voided_outcomes settlement/void/is_small_void settlement/void/clear_after_void settlement/payouts/settle_payouts settlement/void/reverse_voided_postings settlement/void/drop_voided_payouts settlement/void/drop_voided_lines settlement/void/rematch_after_void settlement/payouts/note_payouts settlement/payouts/follow_payouts disputes/follow_disputes cases/close_explained_cases cost/review_refunds_due settlement/withdrawals/void_withdrawal_lines
+-- needs: clearing/payouts/queue_merchant_payouts settlement/void/voided_outcomes settlement/void/is_small_void settlement/void/clear_after_void settlement/payouts/settle_payouts settlement/void/reverse_voided_postings settlement/void/drop_voided_payouts settlement/void/drop_voided_lines settlement/void/rematch_after_void settlement/payouts/note_payouts settlement/payouts/follow_payouts disputes/follow_disputes cases/close_explained_cases cost/review_refunds_due settlement/withdrawals/void_withdrawal_lines
 -- Changes the ledger and the matches as if the file had never been imported. The caller has the locks of tekil.lock_for_void.
 -- Final states stay, each with a case; returns their number.
 create or replace function tekil.apply_void(file tekil.settlement_file, plan tekil.void_plan, request uuid, posted_by text, instance uuid)
@@ -33,6 +33,8 @@ begin
                                   where l.provider_id = file.provider_id and l.kind = 'payout'))
          order by f.file_id);
     perform tekil.void_withdrawal_lines(plan, posted_by, instance);
+    perform tekil.queue_foreign_shares(file.provider_id, min(p.pays_on))
+       from tekil.payout p join tekil.clearing_payout c using (payout_id) where p.payout_id = any (plan.dropped) and c.foreign_minor <> 0;
     payouts := tekil.drop_voided_payouts(plan, posted_by);
     added := tekil.drop_voided_lines(plan, posted_by);
     update tekil.payout p
@@ -53,6 +55,7 @@ begin
     delete from tekil.statement_span s where s.file_id = any (listing);
     perform tekil.note_payouts(f) from unnest(listing) f;
     perform tekil.follow_payouts(payouts);
+    perform tekil.queue_merchant_payouts(file.provider_id, f) from unnest(listing) f;
     update tekil.payout p set next_at = clock_timestamp() where p.payout_id = any (payouts);
     if is_small and cardinality(plan.arrivals) > 0 then
         perform tekil.settle_payouts(instance, null);

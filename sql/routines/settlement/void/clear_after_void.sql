@@ -1,4 +1,4 @@
--- needs: clearing/clear_lines clearing/claim_lines clearing/clear_payout
+-- needs: clearing/lines/line_legs clearing/payouts/clear_payout
 -- Posts the lines and payouts that replace a voided file's, so that they are part of the previewed effect. Otherwise
 -- tekil.clear_settlements would post them afterwards. `file_ids` are the files whose payouts were noted again.
 create or replace function tekil.clear_after_void(line_ids bigint[], payout_ids uuid[], file_ids bigint[], posted_by text) returns void
@@ -23,12 +23,12 @@ begin
           join tekil.settlement_file f using (file_id)
          where f.kind <> 'statement' and f.consequences <> 'held' order by f.file_id
     loop
-        perform tekil.clear_lines(batch.file, batch.ids, posted_by);
-        perform tekil.claim_lines(batch.provider_id, batch.ids, posted_by);
+        perform tekil.post_settlement(batch.provider_id, tekil.line_legs(batch.file, batch.ids, false), posted_by);
     end loop;
     for due in
         select c.* from tekil.clearing_payout c join tekil.payout p using (payout_id)
-         where c.is_due and (p.payout_id = any (payout_ids) or p.file_id = any (file_ids)) order by c.payout_id for no key update of c
+         where c.is_due and (p.payout_id = any (payout_ids) or p.file_id = any (file_ids) or c.merchant_id is not null)
+         order by p.pays_on, p.payout_id for no key update of c
     loop
         perform tekil.clear_payout(due, posted_by);
     end loop;

@@ -13,6 +13,7 @@ declare
     request constant uuid := gen_random_uuid();
     plan tekil.void_plan;
     open_cases bigint[];
+    dated timestamptz[];
 begin
     set constraints tekil.voided_posting_request_id_fkey, tekil.case_booking_request_id_fkey deferred;
     plan := tekil.lock_for_void(file);
@@ -23,10 +24,11 @@ begin
     outcomes := tekil.apply_void(file, plan, request, 'request ' || request, request);
     set constraints tekil.follow_suspense immediate; -- it resolves cases at commit
     cases := (select count(*) from tekil.reconciliation_case c where c.case_id = any (open_cases) and c.state <> 'open');
+    dated := string_to_array(rtrim(current_setting('tekil.posted_times', true)), ' ');
     select jsonb_agg(x) into entries
       from (select case when a.kind <> 'system' then a.account_id end as account_id, a.purpose, sum(e.amount_minor) as minor, a.currency
               from tekil.ledger_entry e join tekil.ledger_transaction t using (transaction_id) join tekil.account a using (account_id)
-             where e.posted_at >= transaction_timestamp() and t.posted_by like '%' || request and t.kind <> 'debt'
+             where (e.posted_at >= transaction_timestamp() or e.posted_at = any (dated)) and t.posted_by like '%' || request and t.kind <> 'debt'
              group by a.account_id) x;
     raise sqlstate 'TKDRY';
 exception when sqlstate 'TKDRY' then

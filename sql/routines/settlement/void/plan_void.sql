@@ -79,13 +79,17 @@ begin
     plan.reopened := array(select unnest(plan.dropped)
                            union select a.payout_id from tekil.payout_arrival a where a.arrival_id = any (plan.arrivals) order by 1);
     plan.postings := array(
-        select t.transaction_id
+        select distinct t.transaction_id
           from (select tekil.clearing_id(k.kind, c.line_id::text)
                   from unnest(plan.lines) i (line_id) join tekil.clearing_line c using (line_id)
                  cross join lateral (values ('fee', c.fee_minor), ('adjustment', c.adjusted_minor)) k (kind, minor) where k.minor <> 0
                 union all
                 select tekil.clearing_id('payout', c.payout_id || ' ' || n) from tekil.clearing_payout c, generate_series(1, c.postings) n
                  where c.payout_id = any (plan.reopened)
+                union all
+                select s.transaction_id from tekil.settlement_posting s
+                 where s.line_id = any (plan.lines) and s.part <> 'fee' or s.file_id = file.file_id or s.payout_id = any (plan.dropped)
+                    or s.payout_id = any (plan.reopened) and s.part = 'other_payout'
                 union all
                 select md5('write-off ' || c.case_id)::uuid from tekil.reconciliation_case c where c.subject = any (plan.reopened)) x (transaction_id)
           join tekil.ledger_transaction t using (transaction_id)

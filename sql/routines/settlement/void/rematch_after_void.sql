@@ -30,8 +30,8 @@ begin
        and exists (select from tekil.settlement_match m where m.line_id = c.line_id)
        and (select count(*) from tekil.reconciliation_case_fact f where f.case_id = c.case_id and not f.is_voided) = 1;
     -- A sibling may have left its fee and its amount to the voided line.
-    delete from tekil.clearing_line c where c.line_id = any (plan.siblings) and c.fee_minor = 0 and c.adjusted_minor = 0;
-    update tekil.clearing_line c set claimed_minor = null where c.line_id = any (plan.siblings) and c.adjusted_minor = 0;
+    delete from tekil.clearing_line c where c.line_id = any (plan.siblings) and c.fee_minor = 0 and c.adjusted_minor = 0 and c.added_minor = 0;
+    update tekil.clearing_line c set claimed_minor = null where c.line_id = any (plan.siblings);
     update tekil.settlement_file f set cleared_line = 0
      where f.file_id in (select l.file_id from tekil.settlement_line l where l.line_id = any (plan.siblings));
 end

@@ -11,10 +11,12 @@ as $$
     select 'file ' || f.file_id, 'is voided, but still has payouts' from tekil.settlement_file f
      where f.state = 'voided' and exists (select from tekil.payout p where p.file_id = f.file_id)
     union all
-    select 'account ' || e.account_id, 'keeps ' || sum(e.amount_minor) || ' of voided postings'
+    select 'account ' || min(e.account_id), 'keeps ' || sum(e.amount_minor) || ' of voided postings'
       from (select v.transaction_id from tekil.voided_posting v
             union all select t.transaction_id from tekil.ledger_transaction t where t.kind = 'void') x
-      join tekil.ledger_entry e using (transaction_id) group by e.account_id having sum(e.amount_minor) <> 0
+      join tekil.ledger_entry e using (transaction_id) join tekil.account a using (account_id)
+     group by a.currency, case when a.status = 'open' and a.purpose <> 'suspense' then a.account_id end -- suspense replaces closed accounts
+    having sum(e.amount_minor) <> 0
 $$;
 revoke all on function tekil.verify_voids() from public;
 grant execute on function tekil.verify_voids() to tekil_engine;

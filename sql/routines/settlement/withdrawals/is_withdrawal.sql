@@ -1,4 +1,4 @@
--- Whether a payout is a withdrawal. Its money left the clearing account then, and is the merchant's, so its arrival posts nothing.
+-- Whether a payout is a withdrawal. Its money left the clearing account and the merchant's account when it completed.
 create or replace function tekil.is_withdrawal(payout tekil.payout) returns boolean
     language sql stable
     set search_path = pg_catalog

@@ -6,7 +6,7 @@ create or replace function tekil.payout_share(payout tekil.payout) returns bigin
     set search_path = pg_catalog
 as $$
     select case when coalesce(a.arrived_minor, 0) = 0 or tekil.is_withdrawal(payout) then 0
-                when k.funds = 'token' then a.arrived_minor
+                when k.funds = 'token' or (select c.is_whole from tekil.clearing_payout c where c.payout_id = (payout).payout_id) then a.arrived_minor
                 when t.net_minor > 0 and a.arrived_minor > 0 then greatest(0, a.arrived_minor - greatest((payout).amount_minor - t.net_minor, 0))
                 else coalesce(t.net_minor, 0) end::bigint
       from tekil.provider v
