@@ -37,6 +37,7 @@ check|procps|procps|has_program pgrep
 check|redis-server|Redis|has_program redis-server
 check|rabbitmq-server|RabbitMQ, in /usr/lib/rabbitmq|has_program /usr/lib/rabbitmq/bin/rabbitmq-server
 check|pgbouncer|PgBouncer|has_program pgbouncer
+check|hledger|hledger|has_program hledger
 check|poppler-utils|Poppler's tools|has_program pdftotext
 check|locales|the locale tr_TR.UTF-8|has_turkish_locale
 cluster|patroni python3-etcd|Patroni, with etcd support|has_program patroni

@@ -132,6 +132,7 @@ tekil_tests(db refunds tekil_recovery tekil_payments tekil_ledger tekil_test_lab
 tekil_tests(db audit tekil_audit tekil_payments tekil_ledger tekil_people tekil_test_lab)
 tekil_tests(db reconciliation tekil_fetch tekil_reconciliation tekil_people tekil_recovery tekil_payments tekil_ledger tekil_test_lab ZLIB::ZLIB PARTS 2)
 tekil_tests(db books tekil_actions tekil_fetch tekil_reconciliation tekil_people tekil_payments tekil_ledger tekil_test_lab)
+tekil_tests(db accounting tekil_recovery tekil_payments tekil_reconciliation tekil_people tekil_ledger tekil_test_lab)
 tekil_tests(db messages tekil_messages tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db overview tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db metrics tekil_payments tekil_ledger tekil_test_lab)
@@ -190,7 +191,7 @@ endif()
 set(cost 1000)
 foreach(name system.payments db.reconciliation.1 system.workspace ui.pages.1 system.metrics db.reconciliation.2 system.providers
     ui.pages.2 system.server db.payments system.reconciliation ui.pages.3 system.restore ui.overview system.crash db.books
-    system.people ui.shell system.amqp ui.reconciliation system.messages ui.reports db.outgoing ui.actions system.marketplace
+    system.people ui.shell system.amqp ui.reconciliation system.messages ui.reports db.outgoing db.accounting ui.actions system.marketplace
     ui.payments system.cache db.people ui.walk ui.db ui.setup ui.inbox system.audit db.db db.ledger ui.ledger system.refunds
     model.payment system.bench db.storage system.weather unit.http db.stages db.metrics ui.first_run ui.engine db.audit)
   math(EXPR cost "${cost} - 1")

@@ -1,0 +1,106 @@
+// Card money can be withdrawn once the provider has made it available.
+#include "tests/db/accounting/card_shop.h"
+#include "tests/support/test_main.h"
+
+#include <QTest>
+
+using namespace tekil;
+using namespace tekil::test;
+
+class UnsettledTest : public QObject {
+    Q_OBJECT
+
+    static void passDays(const CardShop& shop, int days)
+    {
+        shop.books.sql("update tekil.unsettled_line set available_on = available_on - " + std::to_string(days));
+        shop.books.apply();
+    }
+
+private Q_SLOTS:
+    void moneyIsSettledNetOfFeesAndReserves()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        shop.sell("a", 100'000);
+        QCOMPARE(shop.withdraw(1), "Failed");
+        QCOMPARE(tekil.response.status, 402);
+        shop.report({{"charge", 100'000, 3'000, "pi_a", 3}, {"risk_reserved_funds", -10'000}});
+        QCOMPARE(shop.balance(), "970.00 0.00 0.00");
+        passDays(shop, 3);
+        QCOMPARE(shop.balance(), "970.00 0.00 870.00");
+        QCOMPARE(shop.withdraw(87'001), "Failed");
+        QCOMPARE(shop.withdraw(87'000), "Completed");
+        const std::string release = shop.report({{"risk_reserved_funds", 10'000}});
+        QCOMPARE(shop.balance(), "100.00 0.00 100.00");
+        QCOMPARE(shop.books.act("void_settlement", release), "executed");
+        QCOMPARE(shop.balance() + shop.books.failedChecks(), "100.00 0.00 0.00");
+    }
+
+    void aTransferCarriesItsWaitAlong()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        shop.sell("top-up", 5'000, R"(,"creditAccountId":)" + shop.wallet);
+        QCOMPARE(shop.balance(shop.wallet), "50.00 0.00 0.00");
+        shop.report({{"charge", 5'000, 0, "pi_top-up"}});
+        shop.sell("a", 40'000);
+        QVERIFY(shop.transfer(shop.collection, shop.wallet, 35'000));
+        QCOMPARE(shop.balance(shop.wallet), "400.00 0.00 50.00");
+        QCOMPARE(shop.withdraw(5'001, shop.wallet), "Failed");
+        shop.report({{"charge", 40'000, 1'200, "pi_a"}});
+        QCOMPARE(shop.withdraw(40'000, shop.wallet), "Completed");
+    }
+
+    void oneBatchCannotTakeTheSameSettledMoneyTwice()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        shop.sell("a", 10'000);
+        shop.sell("b", 10'000);
+        shop.report({{"charge", 10'000, 0, "pi_a"}});
+        const operations::Batch all{shop.withdrawal(6'000), shop.withdrawal(6'000), shop.withdrawal(4'000)};
+        for (const OperationPtr& one : all) {
+            tekil.context.inFlight.add(one);
+            tekil.run<operations::ClaimStep>(one);
+        }
+        operations::Batch batch = all;
+        must(operations::AcceptStep(tekil.context, tekil).run(shop.books.engine, batch));
+        QCOMPARE(tekil.stateOf(*all[0]) + tekil.stateOf(*all[1]) + tekil.stateOf(*all[2]),
+                 "ProcessingFailedProcessing");
+    }
+
+    void aReserveIsSharedBySales()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        CardShop other(tekil, {}, shop.provider);
+        shop.bePlatform();
+        other.bePlatform();
+        shop.sell("a", 30'000);
+        other.sell("b", 10'000);
+        shop.report({{"charge", 30'000, 0, "pi_a"}, {"charge", 10'000, 0, "pi_b"}, {"risk_reserved_funds", -4'000}});
+        QCOMPARE(shop.balance() + " " + other.balance(), "300.00 0.00 270.00 100.00 0.00 90.00");
+    }
+
+    void withoutTheOptionAnAlarmIsRaised()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.sell("a", 10'000);
+        shop.sell("b", 10'000);
+        shop.report({{"charge", 10'000, 0, "pi_a"}});
+        for (const std::string& subject : {""s, shop.name}) {
+            QCOMPARE(shop.withdraw(10'000), "Completed");
+            shop.books.apply();
+            QCOMPARE(shop.books.sql(
+                         "select max(subject) from tekil.alarm_conditions(now()) where kind = 'unsettled_withdrawal'"),
+                     subject);
+        }
+    }
+};
+
+TEKIL_TEST(UnsettledTest)
+#include "unsettled_test.moc"
