@@ -1,3 +1,4 @@
+#include "tests/db/simulation/settlement.h"
 #include "tests/db/simulation/world.h"
 #include "tests/support/test_main.h"
 
@@ -10,9 +11,10 @@ using namespace tekil::test;
 using namespace tekil::test::simulation;
 
 // "" if the seed passes.
+template <class AnyWorld = World>
 std::string failureOf(Installation& tekil, int seed, std::string* steps = nullptr)
 {
-    World world(tekil, static_cast<std::uint64_t>(seed));
+    AnyWorld world(tekil, static_cast<std::uint64_t>(seed));
     std::string failure;
     try {
         world.run();
@@ -41,6 +43,44 @@ QSet<QString> cellsOf(const TestDatabase& database, const std::string& rows)
     return {cells.begin(), cells.end()};
 }
 
+struct SeedResults {
+    int seeds = 0, failures = 0;
+    QSet<QString> reached = {};
+};
+
+// Those of TEKIL_SEEDS, or else these.
+template <class AnyWorld>
+SeedResults runSeeds(const QString& seeds)
+{
+    constexpr int kSeedsPerDatabase = 25;
+    const QStringList range = qEnvironmentVariable("TEKIL_SEEDS", seeds).split(u'-');
+    const int first = range.first().toInt(), last = range.last().toInt();
+    if (first < 1 || last < first)
+        qFatal("TEKIL_SEEDS is a seed, or a range such as 1-1000");
+    std::unique_ptr<Installation> tekil;
+    SeedResults outcome{.seeds = last - first + 1};
+    for (int seed = first; seed <= last; ++seed) {
+        if (!tekil)
+            tekil = std::make_unique<Installation>();
+        std::string steps;
+        std::string failure = failureOf<AnyWorld>(*tekil, seed, &steps);
+        const bool isLast = seed % kSeedsPerDatabase == 0 || seed == last;
+        if (failure.empty() && isLast) // it takes as long as a seed
+            failure = tekil->books.sql("select 'verify, for this or an earlier seed: ' || subject || ' ' || "
+                                       "problem from tekil.verify() where subject is not null");
+        if (!failure.empty()) {
+            std::printf("steps of seed %d:\n%sseed %d fails: %s\n", seed, steps.c_str(), seed, failure.c_str());
+            std::fflush(stdout);
+            ++outcome.failures;
+        }
+        if (!failure.empty() || isLast) {
+            outcome.reached += cellsOf(tekil->books.database, "tekil.judged_report");
+            tekil.reset();
+        }
+    }
+    return outcome;
+}
+
 class SimulationTest : public QObject {
     Q_OBJECT
 
@@ -53,40 +93,17 @@ private Q_SLOTS:
 
     void everySeedEndsAsTheProviderDid()
     {
-        constexpr int kSeedsPerDatabase = 25;
-        const QStringList range = qEnvironmentVariable("TEKIL_SEEDS", u"1-30"_s).split(u'-');
-        const int first = range.first().toInt(), last = range.last().toInt();
-        QVERIFY2(first > 0 && last >= first, "TEKIL_SEEDS is a seed, or a range such as 1-1000");
-        std::unique_ptr<Installation> tekil;
-        int failures = 0;
-        QSet<QString> reached;
-        for (int seed = first; seed <= last; ++seed) {
-            if (!tekil)
-                tekil = std::make_unique<Installation>();
-            std::string steps;
-            std::string failure = failureOf(*tekil, seed, &steps);
-            const bool isLast = seed % kSeedsPerDatabase == 0 || seed == last;
-            if (failure.empty() && isLast) // it takes as long as a seed
-                failure = tekil->books.sql("select 'verify, for this or an earlier seed: ' || subject || ' ' || "
-                                           "problem from tekil.verify() where subject is not null");
-            if (!failure.empty()) {
-                std::printf("steps of seed %d:\n%sseed %d fails: %s\n", seed, steps.c_str(), seed, failure.c_str());
-                std::fflush(stdout);
-                ++failures;
-            }
-            if (!failure.empty() || isLast) {
-                reached += cellsOf(tekil->books.database, "tekil.judged_report");
-                tekil.reset();
-            }
-        }
+        const auto [seeds, failures, reached] = runSeeds<World>(u"1-30"_s);
         const TestDatabase rules;
         const QSet<QString> reachable = cellsOf(rules, "tekil.report_rule where not ("s + kUnreachable + ")");
         const QString missed = (reachable - reached).values().join(u' ');
         std::printf("%lld of %lld cells reached; missed: %s\n", reached.size(), reachable.size(), qPrintable(missed));
         QCOMPARE(failures, 0);
         QCOMPARE((reached - reachable).values().join(u' '), QString());
-        QVERIFY(last - first < 999 || missed.isEmpty());
+        QVERIFY(seeds < 1'000 || missed.isEmpty());
     }
+
+    void everySeedEndsAsTheBankDid() { QCOMPARE(runSeeds<Settlement>(u"1-8"_s).failures, 0); }
 
     void aSeedRepeats()
     {
