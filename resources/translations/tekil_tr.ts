@@ -51,6 +51,102 @@
         <source>Losses</source>
         <translation>Zararlar</translation>
     </message>
+    <message>
+        <source>bank</source>
+        <translation>banka</translation>
+    </message>
+    <message>
+        <source>Merchant bank</source>
+        <translation>İşyeri bankası</translation>
+    </message>
+    <message>
+        <source>merchant bank</source>
+        <translation>işyeri bankası</translation>
+    </message>
+    <message>
+        <source>funding</source>
+        <translation>fonlama</translation>
+    </message>
+    <message>
+        <source>Settled account payments</source>
+        <translation>Hesaptan ödeme hakedişleri</translation>
+    </message>
+    <message>
+        <source>settled account payments</source>
+        <translation>hesaptan ödeme hakedişleri</translation>
+    </message>
+    <message>
+        <source>clearing</source>
+        <translation>takas</translation>
+    </message>
+    <message>
+        <source>provider reserves</source>
+        <translation>sağlayıcı blokeleri</translation>
+    </message>
+    <message>
+        <source>receivables</source>
+        <translation>alacaklar</translation>
+    </message>
+    <message>
+        <source>collection</source>
+        <translation>tahsilat</translation>
+    </message>
+    <message>
+        <source>Other systems</source>
+        <translation>Diğer sistemler</translation>
+    </message>
+    <message>
+        <source>other systems</source>
+        <translation>diğer sistemler</translation>
+    </message>
+    <message>
+        <source>Provider loans</source>
+        <translation>Sağlayıcı kredileri</translation>
+    </message>
+    <message>
+        <source>provider loans</source>
+        <translation>sağlayıcı kredileri</translation>
+    </message>
+    <message>
+        <source>suspense</source>
+        <translation>askı</translation>
+    </message>
+    <message>
+        <source>Opening balances</source>
+        <translation>Açılış bakiyeleri</translation>
+    </message>
+    <message>
+        <source>opening balances</source>
+        <translation>açılış bakiyeleri</translation>
+    </message>
+    <message>
+        <source>Paid out to merchants</source>
+        <translation>İşyerlerine ödenen</translation>
+    </message>
+    <message>
+        <source>paid out to merchants</source>
+        <translation>işyerlerine ödenen</translation>
+    </message>
+    <message>
+        <source>provider fees</source>
+        <translation>sağlayıcı komisyonları</translation>
+    </message>
+    <message>
+        <source>provider adjustments</source>
+        <translation>sağlayıcı düzeltmeleri</translation>
+    </message>
+    <message>
+        <source>Exchange and rounding</source>
+        <translation>Kur ve yuvarlama farkları</translation>
+    </message>
+    <message>
+        <source>exchange and rounding</source>
+        <translation>kur ve yuvarlama farkları</translation>
+    </message>
+    <message>
+        <source>losses</source>
+        <translation>zarar</translation>
+    </message>
 </context>
 <context>
     <name>AccountFilter</name>
@@ -174,18 +270,6 @@
         <comment>how many a second</comment>
         <translation>yoğun hesap, %1 kayıt</translation>
     </message>
-    <message>
-        <source>clearing</source>
-        <translation>takas</translation>
-    </message>
-    <message>
-        <source>suspense</source>
-        <translation>askı</translation>
-    </message>
-    <message>
-        <source>losses</source>
-        <translation>zarar</translation>
-    </message>
     <message numerus="yes">
         <source>%1 entries</source>
         <translation>
@@ -305,32 +389,12 @@
         <translation>İleri bir tarih girilemez.</translation>
     </message>
     <message>
-        <source>provider fees</source>
-        <translation>sağlayıcı komisyonları</translation>
-    </message>
-    <message>
-        <source>bank</source>
-        <translation>banka</translation>
-    </message>
-    <message>
         <source>provider fee</source>
         <translation>sağlayıcı komisyonu</translation>
     </message>
     <message>
         <source>payout</source>
         <translation>hakediş</translation>
-    </message>
-    <message>
-        <source>provider adjustments</source>
-        <translation>sağlayıcı düzeltmeleri</translation>
-    </message>
-    <message>
-        <source>provider reserves</source>
-        <translation>sağlayıcı blokeleri</translation>
-    </message>
-    <message>
-        <source>receivables</source>
-        <translation>alacaklar</translation>
     </message>
     <message>
         <source>voided file</source>
@@ -368,6 +432,30 @@
     <message>
         <source>held until its case ends</source>
         <translation>vakası bitene kadar bloke</translation>
+    </message>
+    <message>
+        <source>currency conversion</source>
+        <translation>döviz çevrimi</translation>
+    </message>
+    <message>
+        <source>rounding</source>
+        <translation>yuvarlama</translation>
+    </message>
+    <message>
+        <source>top-up or loan</source>
+        <translation>bakiye yükleme veya kredi</translation>
+    </message>
+    <message>
+        <source>other system</source>
+        <translation>diğer sistem</translation>
+    </message>
+    <message>
+        <source>bank entry</source>
+        <translation>hesap hareketi</translation>
+    </message>
+    <message>
+        <source>journal entry</source>
+        <translation>yevmiye fişi</translation>
     </message>
 </context>
 <context>
@@ -1022,6 +1110,86 @@
         <source>Resolve that operation first. The case links to it.</source>
         <translation>Önce o işlemi sonuçlandırın. Bağlantısı vakada yer alır.</translation>
     </message>
+    <message>
+        <source>This voucher number is not valid.</source>
+        <translation>Bu fiş numarası geçersiz.</translation>
+    </message>
+    <message>
+        <source>Use up to 40 letters, digits, dots, slashes, hyphens or underscores.</source>
+        <translation>En fazla 40 harf, rakam, nokta, eğik çizgi, tire veya alt çizgi kullanın.</translation>
+    </message>
+    <message>
+        <source>An entry with this voucher number is already posted.</source>
+        <translation>Bu numarayla bir fiş zaten kaydedilmiş.</translation>
+    </message>
+    <message>
+        <source>Check that this is a new entry, and give it its own number.</source>
+        <translation>Bunun yeni bir fiş olduğunu doğrulayın ve ayrı bir numara verin.</translation>
+    </message>
+    <message>
+        <source>The lines of this entry are not complete.</source>
+        <translation>Bu fişin satırları eksik.</translation>
+    </message>
+    <message>
+        <source>Enter 2 to 20 lines, each with an amount and a different account.</source>
+        <translation>Her birinde bir tutar ve farklı bir hesap olan 2 ile 20 arası satır girin.</translation>
+    </message>
+    <message>
+        <source>This date is in the future.</source>
+        <translation>İleri bir tarih girilemez.</translation>
+    </message>
+    <message>
+        <source>Enter today or an earlier open day.</source>
+        <translation>Bugünü veya daha önceki açık bir günü girin.</translation>
+    </message>
+    <message>
+        <source>Debits and credits are not equal.</source>
+        <translation>Borç ve alacak eşit değil.</translation>
+    </message>
+    <message>
+        <source>Correct the amounts, or add a line.</source>
+        <translation>Tutarları düzeltin veya satır ekleyin.</translation>
+    </message>
+    <message>
+        <source>This account does not have enough available.</source>
+        <translation>Bu hesabın kullanılabilir bakiyesi yetersiz.</translation>
+    </message>
+    <message>
+        <source>Lower the debit, or choose another account.</source>
+        <translation>Borç tutarını azaltın veya başka bir hesap seçin.</translation>
+    </message>
+    <message>
+        <source>Choose an open account in this currency. Clearing and reserves need an external provider.</source>
+        <translation>Bu para biriminde açık bir hesap seçin. Takas ve bloke için harici bir sağlayıcı gerekir.</translation>
+    </message>
+    <message>
+        <source>Receivables cannot be posted by hand.</source>
+        <translation>Alacaklar hesabına elle kayıt yapılamaz.</translation>
+    </message>
+    <message>
+        <source>Credit the account that owes, or write off its debt.</source>
+        <translation>Borçlu hesabı alacaklandırın veya borcunu zarar yazın.</translation>
+    </message>
+    <message>
+        <source>The entry does not fit this clearing item.</source>
+        <translation>Fiş bu takas kalemine uymuyor.</translation>
+    </message>
+    <message>
+        <source>It must reduce the item, by no more than its open amount.</source>
+        <translation>Fiş, kalemi en fazla açık tutarı kadar azaltmalıdır.</translation>
+    </message>
+    <message>
+        <source>This clearing item has an open case.</source>
+        <translation>Bu takas kaleminin açık bir vakası var.</translation>
+    </message>
+    <message>
+        <source>Resolve the case first.</source>
+        <translation>Önce vakayı sonuçlandırın.</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>Satır %1: %2</translation>
+    </message>
 </context>
 <context>
     <name>ActionKinds</name>
@@ -1598,6 +1766,22 @@
         <source>Mark %1 as %2 by %3, %4 in total.</source>
         <comment>a number of payments, an outcome, providers, totals</comment>
         <translation>%3 sağlayıcısındaki %1 “%2” sayılacak; toplam %4.</translation>
+    </message>
+    <message>
+        <source>Journal entry</source>
+        <translation>Yevmiye fişi</translation>
+    </message>
+    <message>
+        <source>Post %1 as voucher %2, with the entries below.</source>
+        <translation>%1 tutarını aşağıdaki kayıtlarla %2 numaralı fiş olarak kaydet.</translation>
+    </message>
+    <message>
+        <source>Request a journal entry</source>
+        <translation>Yevmiye fişi talebi</translation>
+    </message>
+    <message>
+        <source>Debits and credits must be equal. A balance at a provider is a debit of its clearing account.</source>
+        <translation>Borç ve alacak eşit olmalıdır. Sağlayıcıdaki bakiye, takas hesabına borç yazılır.</translation>
     </message>
 </context>
 <context>
@@ -2277,6 +2461,18 @@
         <source>This line may belong to an operation of the same amount. Check that first.</source>
         <translation>Bu satır aynı tutardaki bir işleme ait olabilir. Önce bunu kontrol edin.</translation>
     </message>
+    <message>
+        <source>voucher %1</source>
+        <translation>fiş %1</translation>
+    </message>
+    <message>
+        <source>Remainder that no report will settle</source>
+        <translation>Hiçbir raporun kapatmayacağı kalan tutar</translation>
+    </message>
+    <message>
+        <source>This opens a new suspense case. To end one, use its action Move from suspense.</source>
+        <translation>Bu işlem yeni bir askı vakası açar. Var olan bir vakayı kendi sayfasından sonuçlandırın.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -2767,6 +2963,14 @@
     <message>
         <source>Import the bank statement, or contact the provider.</source>
         <translation>Banka ekstresini içe aktarın veya sağlayıcıyla görüşün.</translation>
+    </message>
+    <message>
+        <source>%1 withdrew money that is not settled</source>
+        <translation>%1 valörü gelmemiş parayı çekti</translation>
+    </message>
+    <message>
+        <source>Import the provider&apos;s reports, or limit this merchant to settled money in Setup.</source>
+        <translation>Sağlayıcının raporlarını içe aktarın veya Tanımlar sayfasında bu işyerini valörü gelmiş parayla sınırlayın.</translation>
     </message>
 </context>
 <context>
@@ -4158,16 +4362,8 @@
         <translation>Döviz çevrimi</translation>
     </message>
     <message>
-        <source>The provider settled this payment in another currency. Conversions are not posted.</source>
-        <translation>Sağlayıcı bu ödemeyi başka bir para birimiyle hesaplaştı. Çevrimler muhasebeleştirilmez.</translation>
-    </message>
-    <message>
         <source>Report missing</source>
         <translation>Rapor eksik</translation>
-    </message>
-    <message>
-        <source>Payouts differ from what the imported reports list. Import the missing reports.</source>
-        <translation>Hakedişler, aktarılan raporlardaki tutardan farklı. Eksik raporları aktarın.</translation>
     </message>
     <message>
         <source>Withdrawal not reported</source>
@@ -4176,6 +4372,30 @@
     <message>
         <source>No settlement report lists this withdrawal or its return as it is posted.</source>
         <translation>Hiçbir mutabakat raporu bu para çekmeyi veya geri dönüşünü defterdeki gibi göstermiyor.</translation>
+    </message>
+    <message>
+        <source>The provider settled this payment in another currency. If this stays open, post a journal entry.</source>
+        <translation>Sağlayıcı bu ödemeyi başka bir para biriminde ödedi. Kalem açık kalırsa yevmiye fişi girin.</translation>
+    </message>
+    <message>
+        <source>Payouts differ from what the imported reports list. Import the missing reports, or post an opening balance.</source>
+        <translation>Hakedişler içe aktarılan raporlardan farklı. Eksik raporları içe aktarın veya açılış bakiyesi girin.</translation>
+    </message>
+    <message>
+        <source>Balance at the provider</source>
+        <translation>Sağlayıcıdaki bakiye</translation>
+    </message>
+    <message>
+        <source>An opening balance and later reports that are in no payout yet.</source>
+        <translation>Henüz hiçbir hakedişte yer almayan açılış bakiyesi ve sonraki raporlar.</translation>
+    </message>
+    <message>
+        <source>Journal entry</source>
+        <translation>Yevmiye fişi</translation>
+    </message>
+    <message>
+        <source>A journal entry ended an item that has since been settled. Reverse that entry.</source>
+        <translation>Fişle kapatılan bir kalem sonradan kendiliğinden kapandı. Fişin ters kaydını girin.</translation>
     </message>
 </context>
 <context>
@@ -4402,16 +4622,20 @@
 <context>
     <name>DayExport</name>
     <message>
-        <source>This day is not closed.</source>
-        <translation>Bu gün kapatılmamış.</translation>
-    </message>
-    <message>
         <source>CSV with control totals (*.csv)</source>
         <translation>Kontrol toplamlı CSV (*.csv)</translation>
     </message>
     <message>
         <source>CSV without control totals (*.csv)</source>
         <translation>Kontrol toplamsız CSV (*.csv)</translation>
+    </message>
+    <message>
+        <source>Only closed days can be exported.</source>
+        <translation>Yalnızca kapalı günler dışa aktarılabilir.</translation>
+    </message>
+    <message>
+        <source>hledger journal (*.journal)</source>
+        <translation>hledger yevmiyesi (*.journal)</translation>
     </message>
 </context>
 <context>
@@ -4542,6 +4766,10 @@
     <message>
         <source>Late payout</source>
         <translation>Geciken hakediş</translation>
+    </message>
+    <message>
+        <source>Bank lines not posted</source>
+        <translation>Kaydedilmemiş banka hareketleri</translation>
     </message>
 </context>
 <context>
@@ -4984,22 +5212,6 @@
         <translation>Onaydan sonra</translation>
     </message>
     <message>
-        <source>collection</source>
-        <translation>tahsilat</translation>
-    </message>
-    <message>
-        <source>clearing</source>
-        <translation>takas</translation>
-    </message>
-    <message>
-        <source>suspense</source>
-        <translation>askı</translation>
-    </message>
-    <message>
-        <source>losses</source>
-        <translation>zarar</translation>
-    </message>
-    <message>
         <source>Payment</source>
         <translation>Ödeme</translation>
     </message>
@@ -5177,10 +5389,6 @@
         <translation>İade için bloke</translation>
     </message>
     <message>
-        <source>funding</source>
-        <translation>fonlama</translation>
-    </message>
-    <message>
         <source>Before</source>
         <translation>Önce</translation>
     </message>
@@ -5203,18 +5411,6 @@
     <message>
         <source>refunding</source>
         <translation>iade ediliyor</translation>
-    </message>
-    <message>
-        <source>provider fees</source>
-        <translation>sağlayıcı komisyonları</translation>
-    </message>
-    <message>
-        <source>bank</source>
-        <translation>banka</translation>
-    </message>
-    <message>
-        <source>receivables</source>
-        <translation>alacaklar</translation>
     </message>
     <message>
         <source>removed</source>
@@ -5332,6 +5528,14 @@
     <message>
         <source>Debt</source>
         <translation>Borç</translation>
+    </message>
+    <message>
+        <source>Posting date</source>
+        <translation>Kayıt tarihi</translation>
+    </message>
+    <message>
+        <source>Clearing item %1</source>
+        <translation>Takas kalemi %1</translation>
     </message>
 </context>
 <context>
@@ -5991,6 +6195,10 @@
         <source>returned withdrawal</source>
         <translation>geri dönen para çekme</translation>
     </message>
+    <message>
+        <source>posted to other systems</source>
+        <translation>diğer sistemlere kaydedilir</translation>
+    </message>
 </context>
 <context>
     <name>HandoverSource</name>
@@ -6420,6 +6628,57 @@
         <source>pp</source>
         <comment>percentage points</comment>
         <translation>puan</translation>
+    </message>
+</context>
+<context>
+    <name>JournalFields</name>
+    <message>
+        <source>Voucher number</source>
+        <translation>Fiş numarası</translation>
+    </message>
+    <message>
+        <source>Required</source>
+        <translation>Zorunlu</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Tarih</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>Para birimi</translation>
+    </message>
+    <message>
+        <source>Add line</source>
+        <translation>Satır ekle</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>Hesap</translation>
+    </message>
+    <message>
+        <source>Debit</source>
+        <translation>Borç</translation>
+    </message>
+    <message>
+        <source>Credit</source>
+        <translation>Alacak</translation>
+    </message>
+    <message>
+        <source>Select an account, or type its number.</source>
+        <translation>Bir hesap seçin veya numarasını yazın.</translation>
+    </message>
+    <message>
+        <source>Enter a date such as 2026-03-05.</source>
+        <translation>2026-03-05 gibi bir tarih girin.</translation>
+    </message>
+    <message>
+        <source>Line %1: enter a debit or a credit, such as %2.</source>
+        <translation>Satır %1: %2 gibi bir borç veya alacak tutarı girin.</translation>
+    </message>
+    <message>
+        <source>Line %1: select an account, or type its number.</source>
+        <translation>Satır %1: bir hesap seçin veya numarasını yazın.</translation>
     </message>
 </context>
 <context>
@@ -9113,6 +9372,53 @@
     </message>
 </context>
 <context>
+    <name>RangeExport</name>
+    <message>
+        <source>Export closed days</source>
+        <translation>Kapalı günleri dışa aktar</translation>
+    </message>
+    <message>
+        <source>One file for up to 366 days.</source>
+        <translation>En fazla 366 gün için tek dosya.</translation>
+    </message>
+    <message>
+        <source>Journal</source>
+        <translation>Yevmiye</translation>
+    </message>
+    <message>
+        <source>Detailed journal</source>
+        <translation>Ayrıntılı yevmiye</translation>
+    </message>
+    <message>
+        <source>Trial balance of each day</source>
+        <translation>Her günün mizanı</translation>
+    </message>
+    <message>
+        <source>Journal for hledger</source>
+        <translation>hledger için yevmiye</translation>
+    </message>
+    <message>
+        <source>Last day</source>
+        <translation>Son gün</translation>
+    </message>
+    <message>
+        <source>First day</source>
+        <translation>İlk gün</translation>
+    </message>
+    <message>
+        <source>Report</source>
+        <translation>Rapor</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Dışa aktar…</translation>
+    </message>
+    <message>
+        <source>Enter a first and a last day, at most 366 days in all.</source>
+        <translation>İlk ve son günü girin; aralık en fazla 366 gün olabilir.</translation>
+    </message>
+</context>
+<context>
     <name>Reasons</name>
     <message>
         <source>it is empty</source>
@@ -10573,28 +10879,12 @@
 <context>
     <name>Report</name>
     <message>
-        <source>Funding</source>
-        <translation>Fonlama</translation>
-    </message>
-    <message>
         <source>Customer</source>
         <translation>Müşteri</translation>
     </message>
     <message>
         <source>Merchant</source>
         <translation>İşyeri</translation>
-    </message>
-    <message>
-        <source>Clearing</source>
-        <translation>Takas</translation>
-    </message>
-    <message>
-        <source>Suspense</source>
-        <translation>Askı hesabı</translation>
-    </message>
-    <message>
-        <source>Losses</source>
-        <translation>Zararlar</translation>
     </message>
     <message>
         <source>Time</source>
@@ -10745,14 +11035,6 @@
         <translation>Saat dilimi</translation>
     </message>
     <message>
-        <source>Provider fees</source>
-        <translation>Sağlayıcı komisyonları</translation>
-    </message>
-    <message>
-        <source>Bank</source>
-        <translation>Banka</translation>
-    </message>
-    <message>
         <source>Adjusted</source>
         <translation>Düzeltilen</translation>
     </message>
@@ -10763,18 +11045,6 @@
     <message>
         <source>Posted refunds, write-offs, adjustments and chargebacks, with their approvers.</source>
         <translation>Muhasebeleştirilen iadeler, zarar kayıtları, düzeltmeler ve ters ibrazlar; onaycılarıyla.</translation>
-    </message>
-    <message>
-        <source>Provider adjustments</source>
-        <translation>Sağlayıcı düzeltmeleri</translation>
-    </message>
-    <message>
-        <source>Provider reserves</source>
-        <translation>Sağlayıcı blokeleri</translation>
-    </message>
-    <message>
-        <source>Receivables</source>
-        <translation>Alacaklar</translation>
     </message>
     <message>
         <source>Invoice or reference</source>
@@ -12261,6 +12531,66 @@
         <source>Day close, reports and today&apos;s totals count days in this zone.</source>
         <translation>Gün kapanışı, raporlar ve bugünün toplamları günleri bu saat dilimine göre sayar.</translation>
     </message>
+    <message>
+        <source>Whose money is it?</source>
+        <translation>Para kime ait?</translation>
+    </message>
+    <message>
+        <source>A shop bears the provider&apos;s fees and receives its payouts. On a platform, merchants bear the fees and withdraw only settled money.</source>
+        <translation>Mağaza, sağlayıcının komisyonlarını öder ve hakedişlerini alır. Platformda işyerleri komisyonları öder ve yalnızca valörü gelmiş parayı çeker.</translation>
+    </message>
+    <message>
+        <source>Fees are paid by</source>
+        <translation>Komisyonları ödeyen</translation>
+    </message>
+    <message>
+        <source>Payouts go to</source>
+        <translation>Hakedişleri alan</translation>
+    </message>
+    <message>
+        <source>Choose Merchant for your own shop. Each payout then lowers its balance.</source>
+        <translation>Kendi mağazanız için İşyeri seçin. Her hakediş işyerinin bakiyesini azaltır.</translation>
+    </message>
+    <message>
+        <source>Other systems on this account</source>
+        <translation>Bu hesabı kullanan diğer sistemler</translation>
+    </message>
+    <message>
+        <source>If expected, their lines are posted to one account, without cases.</source>
+        <translation>Bekleniyorsa satırları vaka açılmadan tek bir hesaba kaydedilir.</translation>
+    </message>
+    <message>
+        <source>May withdraw only settled card money</source>
+        <translation>Yalnızca valörü gelmiş kart tahsilatını çekebilir</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Yok</translation>
+    </message>
+    <message>
+        <source>Expected</source>
+        <translation>Bekleniyor</translation>
+    </message>
+    <message>
+        <source>My own shop</source>
+        <translation>Kendi mağazam</translation>
+    </message>
+    <message>
+        <source>A platform for others</source>
+        <translation>Başkaları için bir platform</translation>
+    </message>
+    <message>
+        <source>Platform operator</source>
+        <translation>Platform işletmecisi</translation>
+    </message>
+    <message>
+        <source>Payouts can go to a merchant only if exactly one merchant may use this provider.</source>
+        <translation>Hakedişler, yalnızca bu sağlayıcıyı tek bir işyeri kullanabiliyorsa işyerine gidebilir.</translation>
+    </message>
+    <message>
+        <source>This provider pays out to its one merchant. Change that under Providers, Owners first.</source>
+        <translation>Bu sağlayıcı hakedişlerini tek işyerine ödüyor. Önce bunu Sağlayıcılar, Sahiplik altında değiştirin.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -12607,6 +12937,14 @@
     <message>
         <source>Add a provider first, then add a merchant.</source>
         <translation>Önce bir sağlayıcı, sonra işyeri ekleyin.</translation>
+    </message>
+    <message>
+        <source>Owners…</source>
+        <translation>Sahiplik…</translation>
+    </message>
+    <message>
+        <source>Who owns the money at this provider. Earlier postings do not change.</source>
+        <translation>Bu sağlayıcıdaki paranın kime ait olduğu. Önceki kayıtlar değişmez.</translation>
     </message>
 </context>
 <context>
@@ -16143,6 +16481,10 @@
         <source>The figures are as of when you opened this day.</source>
         <translation>Rakamlar bu günü açtığınız ana aittir.</translation>
     </message>
+    <message>
+        <source>Export days…</source>
+        <translation>Günleri aktar…</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::days::DaysPage</name>
@@ -16157,6 +16499,14 @@
     <message>
         <source>Day close</source>
         <translation>Gün sonu</translation>
+    </message>
+    <message>
+        <source>Journal entry…</source>
+        <translation>Yevmiye fişi…</translation>
+    </message>
+    <message>
+        <source>Opening balance…</source>
+        <translation>Açılış bakiyesi…</translation>
     </message>
 </context>
 <context>
@@ -16196,6 +16546,14 @@
     <message>
         <source>Could not load the trial balance.</source>
         <translation>Mizan yüklenemedi.</translation>
+    </message>
+    <message>
+        <source>Matched bank lines</source>
+        <translation>Eşleşen banka hareketleri</translation>
+    </message>
+    <message>
+        <source>Posted for those lines</source>
+        <translation>Bu hareketlerin kayıtları</translation>
     </message>
 </context>
 <context>
@@ -18405,6 +18763,10 @@
     <message>
         <source>Open withdrawal</source>
         <translation>Para çekmeyi aç</translation>
+    </message>
+    <message>
+        <source>End by journal entry…</source>
+        <translation>Fişle kapat…</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,7 @@
 #include "sql_console.h"
 #include "ui/days/day_export.h"
 #include "ui/days/day_tables.h"
+#include "ui/days/range_export.h"
 #include "ui/db/list_query.h"
 #include "ui/records/actions/day_words.h"
 #include "ui/records/actions/request_dialog.h"
@@ -38,11 +39,12 @@ enum DayField : std::uint8_t {
     DayDigest,
     DayFirstOpen,
     DayAnyClosed,
+    DayMonthStart,
 };
 
 QStringList dayReports()
 {
-    return {u"trial-balance"_s, u"journal"_s, u"detailed-journal"_s};
+    return {u"trial-balance"_s, u"journal"_s, u"detailed-journal"_s, u"range"_s};
 }
 
 QString minuteText(const Formatter& words, std::int64_t us)
@@ -136,6 +138,7 @@ void DayDetail::received(const Answer& got)
     m_status = day.text(DayStatus);
     m_zone = day.text(DayZone);
     m_requestId = day.text(DayRequest);
+    m_monthStart = day.text(DayMonthStart);
     m_rows = got.rows.at(1);
     m_openCount = m_rows.isEmpty() ? 0 : m_rows.front().int64(ItemOpenCount);
 
@@ -248,8 +251,11 @@ void DayDetail::trigger(const QString& action)
         requestClose();
     else if (action == u"request"_s)
         Q_EMIT recordWanted(u"approvals"_s, m_requestId);
+    else if (action == u"range"_s)
+        askForRangeExport(this, *session(), QDate::fromString(m_monthStart, Qt::ISODate),
+                          QDate::fromString(m_day, Qt::ISODate));
     else
-        exportDay(this, *session(), m_day, action);
+        exportDays(this, *session(), m_day, m_day, action);
 }
 
 void DayDetail::openItem(const QString& id)
@@ -260,7 +266,7 @@ void DayDetail::openItem(const QString& id)
     const QString kind = item->text(ItemKind);
     if (kind == u"missing_file"_s)
         Q_EMIT listWanted(u"reconciliation"_s, u"tab:files"_s);
-    else if (kind == u"clearing"_s)
+    else if (kind == u"clearing"_s || kind == u"bank_difference"_s)
         Q_EMIT listWanted(u"reconciliation"_s, u"tab:clearing"_s);
     else if (kind == u"unknown_withdrawal"_s)
         Q_EMIT recordWanted(u"record"_s, id);
@@ -304,7 +310,7 @@ void DayDetail::retranslate()
          {std::pair(u"item"_s, tr("Open item")), std::pair(u"carry"_s, tr("Carry…")),
           std::pair(u"carry_all"_s, tr("Carry all…")), std::pair(u"close"_s, tr("Request close…")),
           std::pair(u"request"_s, tr("Open request")), std::pair(u"trial-balance"_s, tr("Export trial balance")),
-          std::pair(u"journal"_s, tr("Export journal")),
+          std::pair(u"range"_s, tr("Export days…")), std::pair(u"journal"_s, tr("Export journal")),
           std::pair(u"detailed-journal"_s, tr("Export detailed journal"))})
         m_acts->button(action)->setText(text);
     m_tabs->setAccessibleName(tr("Day tabs"));

@@ -48,7 +48,7 @@ private:
     void requestClose();
     const Row* itemOf(const QString& id) const;
 
-    QString m_day, m_status, m_zone, m_requestId, m_obstacle; // of the day that is shown
+    QString m_day, m_status, m_zone, m_requestId, m_obstacle, m_monthStart; // of the day that is shown
     Rows m_rows;
     std::int64_t m_openCount = 0;
     QElapsedTimer m_reading;

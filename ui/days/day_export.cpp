@@ -18,8 +18,10 @@ struct DayExport {
     Q_DECLARE_TR_FUNCTIONS(DayExport)
 
 public:
-    QString day, report, path;
+    QString first, last, report, path;
     bool withTotals;
+
+    QString period() const { return first == last ? last : first + u".."_s + last; }
 
     Result<void> operator()(TaskContext& context) const
     {
@@ -27,13 +29,14 @@ public:
         if (!file.open(QIODevice::WriteOnly))
             return fileError(file);
         const Result<Rows> counted = context.connection().run(
-            statement(sql::console::days::exportCount, {{u":day"_s, day}, {u":report"_s, report}}));
+            statement(sql::console::days::exportCount,
+                      {{u":first_day"_s, first}, {u":last_day"_s, last}, {u":report"_s, report}}));
         if (!counted)
             return counted.error();
         if (counted->isEmpty())
-            return Error{ErrorCode::Refused, tr("This day is not closed.").toStdString()};
+            return Error{ErrorCode::Refused, tr("Only closed days can be exported.").toStdString()};
         const std::int64_t total = counted->front().int64(0);
-        Result<void> result = auditExport(context, u"report day/"_s + report, u"csv"_s, {{u"text"_s, day}}, total);
+        Result<void> result = auditExport(context, u"report day/"_s + report, u"csv"_s, {{u"text"_s, period()}}, total);
         std::int64_t done = 0;
         const auto write = [&](const Rows& lines) -> Result<void> {
             for (const Row& line : lines)
@@ -43,8 +46,10 @@ public:
         };
         if (result)
             result = context.connection().stream(
-                statement(sql::console::days::exportLines,
-                          {{u":day"_s, day}, {u":report"_s, report}, {u":with_totals"_s, withTotals}}),
+                statement(sql::console::days::exportLines, {{u":first_day"_s, first},
+                                                            {u":last_day"_s, last},
+                                                            {u":report"_s, report},
+                                                            {u":with_totals"_s, withTotals}}),
                 write);
         if (result && !file.commit())
             return fileError(file);
@@ -54,15 +59,20 @@ public:
 
 } // namespace
 
-void exportDay(QWidget* owner, const Session& session, const QString& day, const QString& report)
+void exportDays(QWidget* owner, const Session& session, const QString& first, const QString& last,
+                const QString& report)
 {
+    const bool isCsv = report != u"hledger";
+    const QStringList types = isCsv ? QStringList{DayExport::tr("CSV with control totals (*.csv)"),
+                                                  DayExport::tr("CSV without control totals (*.csv)")}
+                                    : QStringList{DayExport::tr("hledger journal (*.journal)")};
     chooseExportFile(
-        owner, report, u"csv"_s,
-        {DayExport::tr("CSV with control totals (*.csv)"), DayExport::tr("CSV without control totals (*.csv)")},
-        [owner, &session, day, report](const QString& path, qsizetype type) {
-            runExport(owner, session, day, path, DayExport{day, report, path, type == 0});
+        owner, first == last ? report : report + u'-' + first, isCsv ? u"csv"_s : u"journal"_s, types,
+        [owner, &session, first, last, report](const QString& path, qsizetype type) {
+            const DayExport work{first, last, report, path, type == 0};
+            runExport(owner, session, work.period(), path, work);
         },
-        QDate::fromString(day, Qt::ISODate));
+        QDate::fromString(last, Qt::ISODate));
 }
 
 } // namespace tekil::ui::days

@@ -1,4 +1,4 @@
-// Saves a CSV file of a closed day. The database writes its lines, so the bytes do not depend on who exports it.
+// Saves a file of closed days. The database writes its lines, so the bytes do not depend on who exports it.
 #pragma once
 
 #include <QString>
@@ -11,7 +11,8 @@ class Session;
 
 namespace tekil::ui::days {
 
-// report: trial-balance, journal or detailed-journal.
-void exportDay(QWidget* owner, const Session& session, const QString& day, const QString& report);
+// report: trial-balance, journal, detailed-journal or hledger.
+void exportDays(QWidget* owner, const Session& session, const QString& first, const QString& last,
+                const QString& report);
 
 } // namespace tekil::ui::days

@@ -3,6 +3,7 @@
 #include "sql_console.h"
 #include "ui/days/day_tables.h"
 #include "ui/db/short_list_source.h"
+#include "ui/records/actions/journal_fields.h"
 
 namespace tekil::ui::days {
 
@@ -22,6 +23,7 @@ DaysPage::DaysPage(Session* session)
                          .columns = dayColumns,
                          .source = new ShortListSource(session, dayListQueries, dayRow),
                          .detail = new DayDetail(session),
+                         .actions = {u"entry"_s, u"opening"_s},
                          .listWidth = 384})
 {
     connect(detail(), &DayDetail::actionWanted, this,
@@ -50,6 +52,21 @@ QString DaysPage::subtitle() const
 void DaysPage::updateActions()
 {
     detail()->setObstacle(obstacle());
+    for (const QString& action : spec().actions)
+        acts()->setAllowed(action, obstacle().isEmpty());
+}
+
+void DaysPage::retranslate()
+{
+    acts()->button(u"entry"_s)->setText(tr("Journal entry…"));
+    acts()->button(u"opening"_s)->setText(tr("Opening balance…"));
+}
+
+void DaysPage::trigger(const QString& action)
+{
+    const QJsonObject entry = action == u"opening" ? actions::openingEntry() : QJsonObject();
+    (new actions::RequestDialog(session(), u"journal_entry"_s, actions::journalSubject(session(), entry), this))
+        ->open();
 }
 
 } // namespace tekil::ui::days

@@ -1,6 +1,7 @@
 // Every code that rows can hold has words; one that is not known is shown as it is written.
 #include "ui/ledger/account_words.h"
 
+#include "ui/records/days/account_names.h"
 #include "ui/records/overview/overview_words.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/records/transfers/movement_text.h"
@@ -22,29 +23,6 @@ constexpr std::int64_t kHotAMinute = 600;
 struct Words {
     Q_DECLARE_TR_FUNCTIONS(AccountWords)
 };
-
-QString purposeWord(const QString& purpose)
-{
-    if (purpose == u"funding"_s)
-        return Words::tr("funding");
-    if (purpose == u"clearing"_s)
-        return Words::tr("clearing");
-    if (purpose == u"suspense"_s)
-        return Words::tr("suspense");
-    if (purpose == u"loss"_s)
-        return Words::tr("losses");
-    if (purpose == u"fees"_s)
-        return Words::tr("provider fees");
-    if (purpose == u"adjustments"_s)
-        return Words::tr("provider adjustments");
-    if (purpose == u"reserve"_s)
-        return Words::tr("provider reserves");
-    if (purpose == u"receivable"_s)
-        return Words::tr("receivables");
-    if (purpose == u"bank"_s)
-        return Words::tr("bank");
-    return purpose;
-}
 
 QString money(const QString& minor, const AccountRecord& record)
 {
@@ -90,48 +68,38 @@ QString statusWord(const QString& status)
 
 QString entryWord(const QString& kind)
 {
-    if (kind == u"charge"_s)
-        return Words::tr("charge");
-    if (kind == u"funding"_s)
-        return Words::tr("funding");
-    if (kind == u"reversal"_s)
-        return Words::tr("refund");
-    if (kind == u"resolution"_s)
-        return Words::tr("resolution");
-    if (kind == u"transfer"_s)
-        return Words::tr("transfer");
-    if (kind == u"withdrawal"_s)
-        return Words::tr("withdrawal");
-    if (kind == u"withdrawal_return"_s)
-        return Words::tr("returned withdrawal");
-    if (kind == u"adjustment"_s)
-        return Words::tr("adjustment");
-    if (kind == u"chargeback"_s)
-        return Words::tr("chargeback");
-    if (kind == u"dispute_won"_s)
-        return Words::tr("dispute won");
-    if (kind == u"refund_failure"_s)
-        return Words::tr("failed refund");
-    if (kind == u"fee"_s)
-        return Words::tr("provider fee");
-    if (kind == u"void"_s)
-        return Words::tr("voided file");
-    if (kind == u"debt"_s)
-        return Words::tr("debt");
-    if (kind == u"suspense"_s)
-        return Words::tr("move from suspense");
-    if (kind == u"payout"_s)
-        return Words::tr("payout");
-    if (kind == u"write_off"_s)
-        return Words::tr("write-off");
-    return kind;
+    static const QHash<QString, const char*> words{
+        {u"charge"_s, QT_TRANSLATE_NOOP("AccountWords", "charge")},
+        {u"funding"_s, QT_TRANSLATE_NOOP("AccountWords", "funding")},
+        {u"reversal"_s, QT_TRANSLATE_NOOP("AccountWords", "refund")},
+        {u"resolution"_s, QT_TRANSLATE_NOOP("AccountWords", "resolution")},
+        {u"transfer"_s, QT_TRANSLATE_NOOP("AccountWords", "transfer")},
+        {u"withdrawal"_s, QT_TRANSLATE_NOOP("AccountWords", "withdrawal")},
+        {u"withdrawal_return"_s, QT_TRANSLATE_NOOP("AccountWords", "returned withdrawal")},
+        {u"adjustment"_s, QT_TRANSLATE_NOOP("AccountWords", "adjustment")},
+        {u"chargeback"_s, QT_TRANSLATE_NOOP("AccountWords", "chargeback")},
+        {u"dispute_won"_s, QT_TRANSLATE_NOOP("AccountWords", "dispute won")},
+        {u"refund_failure"_s, QT_TRANSLATE_NOOP("AccountWords", "failed refund")},
+        {u"fee"_s, QT_TRANSLATE_NOOP("AccountWords", "provider fee")},
+        {u"void"_s, QT_TRANSLATE_NOOP("AccountWords", "voided file")},
+        {u"debt"_s, QT_TRANSLATE_NOOP("AccountWords", "debt")},
+        {u"suspense"_s, QT_TRANSLATE_NOOP("AccountWords", "move from suspense")},
+        {u"payout"_s, QT_TRANSLATE_NOOP("AccountWords", "payout")},
+        {u"write_off"_s, QT_TRANSLATE_NOOP("AccountWords", "write-off")},
+        {u"conversion"_s, QT_TRANSLATE_NOOP("AccountWords", "currency conversion")},
+        {u"rounding"_s, QT_TRANSLATE_NOOP("AccountWords", "rounding")},
+        {u"financing"_s, QT_TRANSLATE_NOOP("AccountWords", "top-up or loan")},
+        {u"other_traffic"_s, QT_TRANSLATE_NOOP("AccountWords", "other system")},
+        {u"bank_entry"_s, QT_TRANSLATE_NOOP("AccountWords", "bank entry")},
+        {u"journal"_s, QT_TRANSLATE_NOOP("AccountWords", "journal entry")}};
+    return words.contains(kind) ? Words::tr(words.value(kind)) : kind;
 }
 
 QString nameOf(const AccountName& account)
 {
     if (account.kind == u"system"_s)
-        return account.provider.isEmpty() ? purposeWord(account.purpose)
-                                          : purposeWord(account.purpose) + u' ' + account.provider;
+        return account.provider.isEmpty() ? purposeName(account.purpose)
+                                          : purposeName(account.purpose) + u' ' + account.provider;
     return account.owner.isEmpty() ? u"–"_s : account.owner;
 }
 

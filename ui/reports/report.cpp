@@ -5,6 +5,7 @@
 #include "ui/db/list_query.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/cases/case_kinds.h"
+#include "ui/records/days/account_names.h"
 #include "ui/widgets/text/day.h"
 
 #include <QCoreApplication>
@@ -21,19 +22,7 @@ struct Text {
 
 QString accountType(const QString& code)
 {
-    static const QHash<QString, const char*> names{
-        {u"customer"_s, QT_TRANSLATE_NOOP("Report", "Customer")},
-        {u"merchant"_s, QT_TRANSLATE_NOOP("Report", "Merchant")},
-        {u"funding"_s, QT_TRANSLATE_NOOP("Report", "Funding")},
-        {u"clearing"_s, QT_TRANSLATE_NOOP("Report", "Clearing")},
-        {u"suspense"_s, QT_TRANSLATE_NOOP("Report", "Suspense")},
-        {u"fees"_s, QT_TRANSLATE_NOOP("Report", "Provider fees")},
-        {u"adjustments"_s, QT_TRANSLATE_NOOP("Report", "Provider adjustments")},
-        {u"reserve"_s, QT_TRANSLATE_NOOP("Report", "Provider reserves")},
-        {u"bank"_s, QT_TRANSLATE_NOOP("Report", "Bank")},
-        {u"receivable"_s, QT_TRANSLATE_NOOP("Report", "Receivables")},
-        {u"loss"_s, QT_TRANSLATE_NOOP("Report", "Losses")}};
-    return names.contains(code) ? Text::tr(names.value(code)) : code;
+    return code == u"customer" ? Text::tr("Customer") : code == u"merchant" ? Text::tr("Merchant") : purposeTitle(code);
 }
 
 // The currency is in field `currency`, and its exponent in the next.

@@ -50,7 +50,7 @@ void ProviderFields::showFieldsOfKind()
         if (m_form->has(id))
             m_form->setShown(id, isShown);
     };
-    for (const QString& id : {u"url"_s, u"givenApiSecret"_s})
+    for (const QString& id : {u"url"_s, u"givenApiSecret"_s, u"feesPaidBy"_s, u"payoutsTo"_s})
         show(id, name != u"internal"_s);
     for (const QString& id :
          {u"capability"_s, u"features"_s, u"keyWindowMs"_s, u"inquiryGraceMs"_s, u"notFoundFinal"_s})

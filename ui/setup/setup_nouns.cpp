@@ -73,12 +73,12 @@ SetupNoun merchants()
         merchantColumns,
         merchantCells,
         ids("provider providers defaultAccountId accountIds doubtfulAccountIds limit rate refunds withdrawals "
-            "approveAbove dailyLimit apiVersion "
+            "settledOnly approveAbove dailyLimit apiVersion "
             "keyCreatedAt oldKeyExpiresAt"),
         {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
           Texts::tr("The merchant gets an API key, which is shown once."),
-          ids("name provider defaultAccountId allowForeignAccount limit rate refunds withdrawals approveAbove "
-              "dailyLimit"),
+          ids("name provider defaultAccountId allowForeignAccount limit rate refunds withdrawals settledOnly "
+              "approveAbove dailyLimit"),
           SecretKind::ApiKey},
          {u"edit"_s,
           kind,
@@ -86,8 +86,8 @@ SetupNoun merchants()
           Approval,
           Texts::tr("Edit…"),
           {},
-          ids("provider defaultAccountId allowForeignAccount limit rate refunds withdrawals approveAbove dailyLimit "
-              "apiVersion")},
+          ids("provider defaultAccountId allowForeignAccount limit rate refunds withdrawals settledOnly "
+              "approveAbove dailyLimit apiVersion")},
          {u"rotate"_s, kind, u"rotate_key"_s, Approval, Texts::tr("Rotate API key…"),
           Texts::tr("The new key is shown once. If the current key has leaked, revoke all keys first."),
           ids("overlapMs"), SecretKind::ApiKey},
@@ -137,6 +137,7 @@ SetupNoun providers()
             providerColumns,
             providerCells,
             ids("providerKind shared merchants url connection connectionDetail connectionTestedAt "
+                "feesPaidBy payoutsTo otherTraffic "
                 "fetchStatus fetchFrom fetchEveryMs fetchedAt fetchFailedAt fetchError fetchErrorDetail apiSecret "
                 "clientCertificate ca proxy "
                 "proxyLogin "
@@ -150,8 +151,8 @@ SetupNoun providers()
               Approval,
               Texts::tr("Add…"),
               {},
-              ids("name providerKind url givenApiSecret capability features publicUrl timeoutMs keyWindowMs "
-                  "inquiryGraceMs notFoundFinal")},
+              ids("name providerKind url givenApiSecret feesPaidBy payoutsTo capability features publicUrl "
+                  "timeoutMs keyWindowMs inquiryGraceMs notFoundFinal")},
              {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"),
               Texts::tr("Engines use the new settings without a restart."),
               ids("url capability features publicUrl sameAccount timeoutMs keyWindowMs inquiryGraceMs notFoundFinal "
@@ -176,6 +177,9 @@ SetupNoun providers()
              {u"settlement"_s, kind, u"set"_s, Approval, Texts::tr("Settlement…"),
               Texts::tr("How this provider's settlement files are read and checked."),
               ids("profile cutOff zone folder feePercent feeFixed"), SecretKind::None, isExternal},
+             {u"owners"_s, kind, u"set"_s, Approval, Texts::tr("Owners…"),
+              Texts::tr("Who owns the money at this provider. Earlier postings do not change."),
+              ids("feesPaidBy payoutsTo otherTraffic"), SecretKind::None, isExternal},
              {u"schedule"_s, kind, u"set"_s, Approval, Texts::tr("Fetching…"),
               Texts::tr("An engine fetches the provider's settlement data, and applies it without approval."),
               ids("fetchFrom fetchEveryMs"), SecretKind::None, canFetch},

@@ -26,7 +26,7 @@ struct Refusal {
 };
 
 // In the order of tekil.action_code.
-constexpr std::array<Refusal, 64> kRefusals{{
+constexpr std::array<Refusal, 74> kRefusals{{
     {"id_missing", QT_TRANSLATE_NOOP("ActWords", "The action has no ID."),
      QT_TRANSLATE_NOOP("ActWords", "This is a bug in Tekil. Please report it.")},
     {"other_content", QT_TRANSLATE_NOOP("ActWords", "The action's ID was already used for another action."),
@@ -150,6 +150,27 @@ constexpr std::array<Refusal, 64> kRefusals{{
      QT_TRANSLATE_NOOP("ActWords", "Mark the charge as refunded, or resolve the other case first.")},
     {"account_unusable", QT_TRANSLATE_NOOP("ActWords", "This account cannot be used."),
      QT_TRANSLATE_NOOP("ActWords", "Enter the number of an open customer or merchant account in the same currency.")},
+    {"voucher_invalid", QT_TRANSLATE_NOOP("ActWords", "This voucher number is not valid."),
+     QT_TRANSLATE_NOOP("ActWords", "Use up to 40 letters, digits, dots, slashes, hyphens or underscores.")},
+    {"voucher_used", QT_TRANSLATE_NOOP("ActWords", "An entry with this voucher number is already posted."),
+     QT_TRANSLATE_NOOP("ActWords", "Check that this is a new entry, and give it its own number.")},
+    {"lines_invalid", QT_TRANSLATE_NOOP("ActWords", "The lines of this entry are not complete."),
+     QT_TRANSLATE_NOOP("ActWords", "Enter 2 to 20 lines, each with an amount and a different account.")},
+    {"date_invalid", QT_TRANSLATE_NOOP("ActWords", "This date is in the future."),
+     QT_TRANSLATE_NOOP("ActWords", "Enter today or an earlier open day.")},
+    {"entry_unbalanced", QT_TRANSLATE_NOOP("ActWords", "Debits and credits are not equal."),
+     QT_TRANSLATE_NOOP("ActWords", "Correct the amounts, or add a line.")},
+    {"entry_overdraws", QT_TRANSLATE_NOOP("ActWords", "This account does not have enough available."),
+     QT_TRANSLATE_NOOP("ActWords", "Lower the debit, or choose another account.")},
+    {"account_invalid", QT_TRANSLATE_NOOP("ActWords", "This account cannot be used."),
+     QT_TRANSLATE_NOOP("ActWords",
+                       "Choose an open account in this currency. Clearing and reserves need an external provider.")},
+    {"account_controlled", QT_TRANSLATE_NOOP("ActWords", "Receivables cannot be posted by hand."),
+     QT_TRANSLATE_NOOP("ActWords", "Credit the account that owes, or write off its debt.")},
+    {"item_mismatch", QT_TRANSLATE_NOOP("ActWords", "The entry does not fit this clearing item."),
+     QT_TRANSLATE_NOOP("ActWords", "It must reduce the item, by no more than its open amount.")},
+    {"item_has_case", QT_TRANSLATE_NOOP("ActWords", "This clearing item has an open case."),
+     QT_TRANSLATE_NOOP("ActWords", "Resolve the case first.")},
     {"day_closed", QT_TRANSLATE_NOOP("ActWords", "This day is already closed."),
      QT_TRANSLATE_NOOP("ActWords", "Post any correction in the open day.")},
     {"day_not_ended", QT_TRANSLATE_NOOP("ActWords", "This day has not ended yet."),
@@ -220,7 +241,10 @@ RefusalWords refusalWords(const QString& code, const QJsonObject& facts)
     if (const QString problem = setupProblemText(facts); !problem.isEmpty())
         return {problem, {}};
     if (const Refusal* known = refusalOf(code))
-        return {translated(known->sentence), translated(known->whatToDo)};
+        return {facts[u"line"].isDouble()
+                    ? Words::tr("Line %1: %2").arg(facts[u"line"].toInt()).arg(translated(known->sentence))
+                    : translated(known->sentence),
+                translated(known->whatToDo)};
     return {Words::tr("The action was refused: %1.").arg(code), Words::tr("Nothing was changed.")};
 }
 

@@ -242,6 +242,8 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("Settlement data of %1 cannot be fetched").arg(alarm.subject);
     if (alarm.kind == u"payout_late"_s)
         return Words::tr("Late payouts from %1: %2").arg(alarm.subject).arg(items);
+    if (alarm.kind == u"unsettled_withdrawal"_s)
+        return Words::tr("%1 withdrew money that is not settled").arg(alarm.subject);
     if (alarm.kind == u"fetch_rejected"_s)
         return Words::tr("Rejected rows fetched from %1: %2").arg(alarm.subject).arg(items);
     if (alarm.kind == u"clock"_s)
@@ -330,6 +332,8 @@ QString alarmNextStep(const Alarm& alarm)
         return fetchNextStep(alarm.cause);
     if (alarm.kind == u"payout_late"_s)
         return Words::tr("Import the bank statement, or contact the provider.");
+    if (alarm.kind == u"unsettled_withdrawal"_s)
+        return Words::tr("Import the provider's reports, or limit this merchant to settled money in Setup.");
     if (alarm.kind == u"fetch_rejected"_s)
         return Words::tr("They are not in the ledger. Read the reasons in the provider's latest files.");
     if (alarm.kind == u"clock"_s)
@@ -401,6 +405,8 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"setup"_s, u"tab:channel"_s};
     if (alarm.kind == u"payout_late"_s)
         return {u"inbox"_s, u"kind:payout provider:"_s + alarm.subject};
+    if (alarm.kind == u"unsettled_withdrawal"_s)
+        return {u"reconciliation"_s, u"tab:clearing"_s};
     if (alarm.kind == u"fetch_rejected"_s)
         return {u"reconciliation"_s, u"tab:files"_s};
     if (alarm.kind == u"fetch_failing"_s || (alarm.kind == u"provider_refusing"_s && alarm.cause == u"disabled"_s))

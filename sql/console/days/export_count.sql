@@ -1,3 +1,5 @@
--- The number of data rows in a closed day's CSV file.
-select case p.report when 'detailed-journal' then d.entries else (select count(*) - 1 from console.day_export(d.day, p.report, false)) end
-  from console.ledger_days() d, (select :report::text) p (report) where d.day = :day::date and d.status = 'closed'
+-- The number of data rows in an export of days. No row unless all of them are closed.
+select sum(case when p.report in ('detailed-journal', 'hledger') then d.entries
+                else (select count(*) - 1 from console.day_export(d.day, p.report, false)) end)::bigint
+  from console.ledger_days() d, (select :report::text, :first_day::date, :last_day::date) p (report, first_day, last_day)
+ where d.day between p.first_day and p.last_day and d.status = 'closed' having count(*) = min(p.last_day - p.first_day + 1)

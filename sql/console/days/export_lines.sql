@@ -1,2 +1,2 @@
--- The lines of a closed day's CSV file.
-select line from console.day_export(:day::date, :report, :with_totals::boolean) line
+-- The lines of an export of closed days.
+select line from console.period_export(:first_day::date, :last_day::date, :report, :with_totals::boolean) line

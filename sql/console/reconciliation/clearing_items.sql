@@ -9,9 +9,9 @@ select i.item_id, i.since_us, i.kind, i.amount_minor, i.currency, i.exponent, i.
 --@ where unreported
    and i.kind in ('charge', 'refund', 'dispute', 'withdrawal')
 --@ where unpaid
-   and i.kind in ('reported', 'payout')
+   and i.kind in ('reported', 'balance', 'payout')
 --@ where differences
-   and i.kind not in ('charge', 'refund', 'dispute', 'withdrawal', 'reported', 'payout')
+   and i.kind not in ('charge', 'refund', 'dispute', 'withdrawal', 'reported', 'balance', 'payout')
 --@ after older
    and (i.since_us, i.item_id) < (:cursor_us::bigint, :cursor_id::text)
 --@ after older_or_same

@@ -161,6 +161,15 @@ private Q_SLOTS:
         QCOMPARE(m_window->session()->facts().login, u"admin.one"_s);
         QCOMPARE(payment.size(), 36);
         QCOMPARE(m_window->page()->place().record, payment);
+        QString owners;
+        m_window->session()->ask(
+            Lane::Inspector,
+            {{u"owners"_s,
+              u"select concat_ws(' ', settings ->> 'feesPaidBy', settings ->> 'payoutsTo') from console.setup_entries('provider')"_s,
+              {}}},
+            this,
+            [&owners](const Answer& got) { owners = got.failed() ? u"failed"_s : got.rows.front().front().text(0); });
+        QTRY_COMPARE(owners, u"merchant merchant"_s);
         QVERIFY(m_window->windowTitle().startsWith(u"PROD"_s));
     }
 

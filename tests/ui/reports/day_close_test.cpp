@@ -6,13 +6,16 @@
 #include "ui/actions/approvals_page.h"
 #include "ui/days/days_page.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/days/account_names.h"
 #include "ui/records/recovery/work_dialogs.h"
 #include "ui/shell/appearance.h"
 #include "ui/widgets/inputs/count_tabs.h"
 #include "ui/widgets/text/format.h"
 
+#include <QComboBox>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 
 using namespace Qt::Literals::StringLiterals;
@@ -130,10 +133,48 @@ private Q_SLOTS:
             QCOMPARE(QByteArray::fromStdString(tekild(arguments).output), bytes);
         }
         QCOMPARE(m_console->sql("select count(*) from tekil.audit_log where act = 'data.export'"), "3");
+        button(u"range"_s)->click();
+        auto* range = openDialog<FormDialog>();
+        pick(range->findChild<QComboBox*>(), u"hledger"_s);
+        range->actButton()->click();
+        QFile journal(folder.filePath(u"days.journal"_s));
+        QVERIFY(resultOf(saveAs(journal.fileName(), 0)).contains(u"Export complete."_s));
+        QVERIFY(journal.open(QIODevice::ReadOnly));
+        QCOMPARE(journal.readAll().toStdString(),
+                 tekild({"export", m_day, "--to", m_day, "--report", "hledger"}).output);
+        QVERIFY(tekild({"export", m_day, "--to", "2199-01-01"}).exitCode != 0);
         QCOMPARE(arrayFrom({"export", m_day}, u"rows"_s).first()[u"debit"_s], u"1250.00"_s);
         QCOMPARE(arrayFrom({"list"}, u"days"_s).last()[u"status"_s], u"closed"_s);
         QCOMPARE(tekild({"zone"}).output, "Europe/Istanbul\n");
         QCOMPARE(m_console->seed().problems(), "");
+    }
+
+    void anOpeningBalanceIsRequestedOnceItBalances()
+    {
+        seedYesterday();
+        openAs(u"finance1"_s);
+        Button* opening = static_cast<days::DaysPage*>(m_window->page())->acts()->button(u"opening"_s);
+        QTRY_VERIFY(opening->isEnabled());
+        opening->click();
+        auto* form = openDialog<actions::RequestDialog>();
+        const auto amounts = [form] { return form->ownFields()->findChildren<QLineEdit*>(Qt::FindDirectChildrenOnly); };
+        QTRY_COMPARE(amounts().size(), 4);
+        form->findChild<QLineEdit*>(u"voucher"_s)->setText(u"OB-1"_s);
+        amounts().at(0)->setText(u"485.00"_s);
+        amounts().at(3)->setText(u"458.00"_s);
+        QTRY_VERIFY(textsUnder(form).contains(u"Debits and credits are not equal."_s));
+        amounts().at(3)->setText(u"485.00"_s);
+        pick(form->reasonCodeField(), u"opening_balance"_s);
+        pick(form->evidenceKindField(), u"provider_statement"_s);
+        form->reasonField()->setPlainText(u"Sales before Tekil."_s);
+        form->evidenceField()->setPlainText(u"Balance report"_s);
+        QTRY_VERIFY(form->hasPreview() && form->actButton()->isEnabled());
+        shootScreens(*form, u"journal-entry"_s);
+        form->actButton()->click();
+        QTRY_COMPARE(m_console->sql("select max(object_id) from tekil.action_request"), "OB-1");
+        m_console->seed().approve("finance2", m_console->sql("select request_id from tekil.action_request"));
+        QCOMPARE(m_console->seed().executeActions(), "executed");
+        QCOMPARE(m_console->sql("select kind || ' ' || amount_minor from console.clearing_item"), "balance 48500");
     }
 
     void everyAccountClassHasATurkishName()
@@ -144,8 +185,8 @@ private Q_SLOTS:
         QVERIFY(names.contains(u"Clearing"_s));
         setLanguage(Language::Turkish);
         for (const QString& name : names)
-            QVERIFY2(days::accountTitle(name) != name, qPrintable(name));
-        QCOMPARE(days::accountTitle(u"Clearing Bank"_s), u"Takas Bank"_s);
+            QVERIFY2(accountTitle(name) != name, qPrintable(name));
+        QCOMPARE(accountTitle(u"Clearing Bank"_s), u"Takas Bank"_s);
     }
 
     void anAuditorFollowsAnItemButCannotCarryIt()

@@ -3,6 +3,8 @@
 #include "sql_console.h"
 #include "ui/db/list_query.h"
 #include "ui/reconciliation/clearing/clearing_words.h"
+#include "ui/records/actions/journal_fields.h"
+#include "ui/shell/act_words.h"
 #include "ui/widgets/panels/facts_list.h"
 #include "ui/widgets/text/format.h"
 
@@ -24,7 +26,7 @@ ClearingDetail::ClearingDetail(Session* session)
     : RecordInspector(session), m_sentence(new Label({}, Face::Body)),
       m_account(new Label({}, Face::Body, QFont::Bold)), m_sums(new FactsList)
 {
-    arrange(stacked({m_sentence, m_account, m_sums}), linkedSubjects());
+    arrange(stacked({m_sentence, m_account, m_sums}), linkedSubjects() << u"journal"_s);
     ClearingDetail::retranslate();
 }
 
@@ -55,11 +57,17 @@ void ClearingDetail::received(const Answer& got)
     m_sums->setFacts(sums);
     for (const QString& subject : linkedSubjects())
         acts()->setOffered(subject, m_subject.startsWith(subject + u'/'));
+    m_entry = actions::entryForItem(recordId(), item.text(4), amount);
+    acts()->setOffered(u"journal"_s, whyNot(session()->facts().role, u"operations"_s).isEmpty());
     showBody();
 }
 
 void ClearingDetail::act(const QString& kind)
 {
+    if (kind == u"journal")
+        return (new actions::RequestDialog(session(), u"journal_entry"_s, actions::journalSubject(session(), m_entry),
+                                           this))
+            ->open();
     Q_EMIT recordWanted(kind == u"payment" || kind == u"withdrawal" ? u"record"_s : u"reconciliation"_s, m_subject);
 }
 
@@ -70,6 +78,7 @@ void ClearingDetail::retranslate()
     acts()->button(u"payout"_s)->setText(tr("Open payout"));
     acts()->button(u"file"_s)->setText(tr("Open file"));
     acts()->button(u"case"_s)->setText(tr("Open case"));
+    acts()->button(u"journal"_s)->setText(tr("End by journal entry…"));
     if (recordId().isEmpty())
         showNotice(tr("No item selected."), tr("Select one in the list."));
     else

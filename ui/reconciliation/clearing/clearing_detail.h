@@ -3,6 +3,8 @@
 
 #include "ui/lists/record_inspector.h"
 
+#include <QJsonObject>
+
 namespace tekil::ui {
 class FactsList;
 } // namespace tekil::ui
@@ -21,6 +23,7 @@ private:
     void act(const QString& kind) override;
 
     QString m_subject; // "payment/ID", "file/12"
+    QJsonObject m_entry; // the journal entry that would end it
     Label *m_sentence, *m_account;
     FactsList* m_sums;
 };

@@ -38,11 +38,17 @@ constexpr auto kItemKinds = std::to_array<ItemKind>({
     {"booking", Shape::Warning, QT_TRANSLATE_NOOP("ClearingWords", "Posted difference"),
      QT_TRANSLATE_NOOP("ClearingWords", "Operators posted this difference, and no report or payout has settled it.")},
     {"conversion", Shape::Warning, QT_TRANSLATE_NOOP("ClearingWords", "Currency conversion"),
-     QT_TRANSLATE_NOOP("ClearingWords",
-                       "The provider settled this payment in another currency. Conversions are not posted.")},
+     QT_TRANSLATE_NOOP(
+         "ClearingWords",
+         "The provider settled this payment in another currency. If this stays open, post a journal entry.")},
     {"unreported_payout", Shape::Warning, QT_TRANSLATE_NOOP("ClearingWords", "Report missing"),
+     QT_TRANSLATE_NOOP("ClearingWords", "Payouts differ from what the imported reports list. Import the missing "
+                                        "reports, or post an opening balance.")},
+    {"balance", Shape::Waiting, QT_TRANSLATE_NOOP("ClearingWords", "Balance at the provider"),
+     QT_TRANSLATE_NOOP("ClearingWords", "An opening balance and later reports that are in no payout yet.")},
+    {"journal", Shape::Warning, QT_TRANSLATE_NOOP("ClearingWords", "Journal entry"),
      QT_TRANSLATE_NOOP("ClearingWords",
-                       "Payouts differ from what the imported reports list. Import the missing reports.")},
+                       "A journal entry ended an item that has since been settled. Reverse that entry.")},
 });
 
 const ItemKind* itemKindOf(const QString& code)

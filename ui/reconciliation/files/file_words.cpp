@@ -55,6 +55,8 @@ QString followWord(const QString& verdict, std::int64_t times)
         return Words::tr("withdrawals marked as paid");
     if (verdict == u"returned"_s)
         return Words::tr("withdrawals marked as returned");
+    if (verdict == u"other_traffic"_s)
+        return Words::tr("posted to other systems");
     if (verdict == u"wait"_s)
         return Words::tr("deferred: a call is still in flight", nullptr, n);
     if (verdict == u"ask"_s)

@@ -347,6 +347,16 @@ ActionText closeDay(const ActionFacts& f)
         .formButton = Text::tr("Request approval")};
 }
 
+ActionText journalEntry(const ActionFacts& f)
+{
+    return {.name = Text::tr("Journal entry"),
+            .effect = Text::tr("Post %1 as voucher %2, with the entries below.").arg(f.money, f.objectId),
+            .formTitle = Text::tr("Request a journal entry"),
+            .formSubtitle = Text::tr(
+                "Debits and credits must be equal. A balance at a provider is a debit of its clearing account."),
+            .formButton = Text::tr("Request approval")};
+}
+
 ActionText changeLimit(const ActionFacts& f)
 {
     const bool isThreshold = !metricOfLimit(f.objectId).isEmpty();
@@ -430,6 +440,7 @@ const QVector<ActionKind>& actionKinds()
         {u"apply_settlement"_s, File, false, applySettlement},
         {u"void_settlement"_s, File, false, voidSettlement},
         {u"close_day"_s, Day, false, closeDay},
+        {u"journal_entry"_s, Voucher, true, journalEntry},
         {u"change_limit"_s, Limit, false, changeLimit},
         {u"change_operator"_s, Operator, false, changeOperator},
         {u"change_merchant"_s, Setup, false, changeMerchant},

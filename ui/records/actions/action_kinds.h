@@ -18,6 +18,7 @@ enum class ActionObject : std::uint8_t {
     Setup,
     Day,
     Payments,
+    Voucher,
     Unknown
 };
 

@@ -62,6 +62,8 @@ QString invoiceOr(const RequestHead& head)
         return head.about.isEmpty() ? Words::tr("settlement file %1").arg(head.objectId) : fileText(head.about);
     if (isAboutCase(head))
         return Words::tr("case %1").arg(head.objectId);
+    if (object == ActionObject::Voucher)
+        return Words::tr("voucher %1").arg(head.objectId);
     if (object == ActionObject::Day)
         return dayText(head.objectId);
     if (object == ActionObject::Arrival)
@@ -347,6 +349,10 @@ QString reasonWord(const QString& code)
         return Words::tr("File was read incorrectly");
     if (code == u"owner_found"_s)
         return Words::tr("Owner identified");
+    if (code == u"opening_balance"_s)
+        return Words::tr("Opening balance");
+    if (code == u"remainder"_s)
+        return Words::tr("Remainder that no report will settle");
     if (code == u"owner_not_found"_s)
         return Words::tr("No owner can be found");
     if (code == u"provider_notice"_s)
@@ -496,6 +502,8 @@ QString warningWords(const QString& code)
         return Words::tr("Its invoice or reference has been used again since, so it may now be paid twice.");
     if (code == u"completes_payment"_s)
         return Words::tr("The payment is corrected to Completed, and its charge can no longer be refunded here.");
+    if (code == u"opens_suspense_case"_s)
+        return Words::tr("This opens a new suspense case. To end one, use its action Move from suspense.");
     if (code == u"uses_suspense"_s)
         return Words::tr("Suspense is used because the account is unknown or closed.");
     if (code == u"overlap_not_recorded"_s)

@@ -35,6 +35,7 @@ QString dayItemTitle(const QString& kind)
         {u"unknown_refund"_s, QT_TRANSLATE_NOOP("DayWords", "Unknown refund")},
         {u"unknown_withdrawal"_s, QT_TRANSLATE_NOOP("DayWords", "Unknown withdrawal")},
         {u"late_payout"_s, QT_TRANSLATE_NOOP("DayWords", "Late payout")},
+        {u"bank_difference"_s, QT_TRANSLATE_NOOP("DayWords", "Bank lines not posted")},
         {u"case"_s, QT_TRANSLATE_NOOP("DayWords", "Open case")},
         {u"suspense"_s, QT_TRANSLATE_NOOP("DayWords", "Suspense")},
         {u"debt"_s, QT_TRANSLATE_NOOP("DayWords", "Debt")},

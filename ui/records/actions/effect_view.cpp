@@ -7,6 +7,7 @@
 #include "ui/records/actions/day_words.h"
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/setup_text.h"
+#include "ui/records/days/account_names.h"
 #include "ui/records/operation/operation.h"
 #include "ui/widgets/text/format.h"
 
@@ -82,6 +83,8 @@ public:
             settlementRows();
         else if (m_head.kind == u"force_match"_s && !m_effect.contains(u"payouts"_s))
             matchRows();
+        else if (m_head.kind == u"journal_entry"_s)
+            journalRows(m_effect.value(u"journal"_s).toObject());
         else if (m_head.kind == u"close_day"_s)
             m_view.changes = dayCloseRows(m_effect);
         else if (m_head.kind.startsWith(u"change_"_s))
@@ -121,6 +124,8 @@ private:
             const QString purpose = entry.value(u"purpose"_s).toString();
             Account& account = m_accounts[id];
             account.name = nameOf(entry.value(u"accountName"_s).toString(), purpose);
+            if (entry[u"owner"].isString())
+                account.name += u' ' + entry[u"owner"].toString();
             account.debitNormal = purpose == u"clearing"_s || purpose == u"funding"_s || purpose == u"loss"_s;
             account.postedMinor += account.debitNormal ? -minor : minor;
             PostingLine line{id > 0 ? QString::number(id) : u"–"_s, account.name, {}, {}};
@@ -140,22 +145,8 @@ private:
 
     static QString nameOf(const QString& owner, const QString& purpose)
     {
-        if (purpose == u"collection"_s && owner.isEmpty())
-            return Words::tr("collection");
-        if (purpose == u"clearing"_s)
-            return Words::tr("clearing");
-        if (purpose == u"funding"_s)
-            return Words::tr("funding");
-        if (purpose == u"suspense"_s)
-            return Words::tr("suspense");
-        if (purpose == u"loss"_s)
-            return Words::tr("losses");
-        if (purpose == u"fees"_s)
-            return Words::tr("provider fees");
-        if (purpose == u"bank"_s)
-            return Words::tr("bank");
-        if (purpose == u"receivable"_s)
-            return Words::tr("receivables");
+        if (!purpose.isEmpty() && purpose != u"general" && (purpose != u"collection" || owner.isEmpty()))
+            return purposeName(purpose);
         return owner.isEmpty() ? u"–"_s : owner;
     }
 
@@ -289,6 +280,16 @@ private:
         if (ends.size() > kMostEnds)
             m_view.changes << ChangeRow{
                 Words::tr("and %n more", nullptr, static_cast<int>(ends.size() - kMostEnds)), {}, true};
+    }
+
+    void journalRows(const QJsonObject& journal)
+    {
+        m_view.changes << ChangeRow{Words::tr("Posting date"),
+                                    {u"–"_s, dayText(journal[u"date"].toString(Words::tr("on approval")))}};
+        if (journal.contains(u"item"))
+            m_view.changes << ChangeRow{
+                Words::tr("Clearing item %1").arg(journal[u"itemReference"].toString()),
+                {money(int64Of(journal[u"itemMinor"])), money(int64Of(journal[u"itemLeftMinor"]))}};
     }
 
     void voidRows(const QJsonObject& counts)

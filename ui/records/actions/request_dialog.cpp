@@ -99,10 +99,10 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
     askPreview();
     showPreview();
     showAct();
-    (m_amount             ? static_cast<QWidget*>(m_amount)
-     : m_bulk && m_fields ? static_cast<QWidget*>(m_fields)
-     : m_bulk             ? static_cast<QWidget*>(m_reason)
-                          : m_reasonCode)
+    (m_amount                                         ? static_cast<QWidget*>(m_amount)
+     : m_fields && (m_bulk || m_fields->focusProxy()) ? static_cast<QWidget*>(m_fields)
+     : m_bulk                                         ? static_cast<QWidget*>(m_reason)
+                                                      : m_reasonCode)
         ->setFocus();
 }
 
@@ -391,7 +391,7 @@ void RequestDialog::forgetSent()
 Wanted RequestDialog::wanted() const
 {
     Wanted wanted{m_kind,
-                  m_subject.operationId,
+                  m_fields && m_subject.operationId.isEmpty() ? m_fields->objectId() : m_subject.operationId,
                   m_subject.limitValue,
                   m_reasonCode->currentData().toString(),
                   m_reason->toPlainText().trimmed(),

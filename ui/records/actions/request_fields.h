@@ -16,6 +16,7 @@ public:
     // Nothing while a field is missing or wrong.
     virtual std::optional<QJsonObject> members() const = 0;
     virtual void setMembers(const QJsonObject& /*members*/) {} // of a request that is edited
+    virtual QString objectId() const { return {}; } // if the form names its object
     // Sets the labels, and the notes about what is typed.
     virtual void updateTexts() = 0;
 

@@ -3,6 +3,7 @@
 #include "core/base/uuid.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_subject.h"
+#include "ui/records/actions/journal_fields.h"
 
 #include <QJsonArray>
 
@@ -25,6 +26,8 @@ RequestDialog* revisionDialog(Session* session, const RequestRecord& request, QW
         const QStringList references = request.members[u"references"].toVariant().toStringList();
         const auto isId = [](const QString& one) { return Uuid::fromText(one.toStdString()).ok(); };
         subject = bulkSubject(head.kind, std::ranges::all_of(references, isId) ? references : QStringList());
+    } else if (actionKind(head.kind).object == ActionObject::Voucher) {
+        subject = journalSubject(session, request.members[u"entry"].toObject(), head.objectId);
     } else if (actionKind(head.kind).object == ActionObject::Payment && request.members.isEmpty() && head.amount) {
         subject = {head.objectId,
                    head.invoice,

@@ -3,11 +3,10 @@
 #include "sql_console.h"
 #include "ui/db/list_query.h"
 #include "ui/exports/task_dialog.h"
+#include "ui/records/days/account_names.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/tables/snapshot_model.h"
 #include "ui/widgets/text/language_change.h"
-
-#include <QCoreApplication>
 
 namespace tekil::ui::days {
 
@@ -35,27 +34,13 @@ SnapshotRecord balanceRecord(const Row& row)
                    ? QVariant()
                    : QVariant::fromValue(Amount{row.int64(field), static_cast<int>(row.int64(3)), row.text(2)});
     };
-    return {
-        row.text(0) + u' ' + row.text(2),
-        {QString(row.text(0) + u' ' + accountTitle(row.text(1))), money(4), money(5), money(6), money(7), row.text(2)}};
+    const QString title = row.text(0) == u"matched"  ? TrialBalanceView::tr("Matched bank lines")
+                          : row.text(0) == u"posted" ? TrialBalanceView::tr("Posted for those lines")
+                                                     : QString(row.text(0) + u' ' + accountTitle(row.text(1)));
+    return {row.text(0) + u' ' + row.text(2), {title, money(4), money(5), money(6), money(7), row.text(2)}};
 }
 
 } // namespace
-
-QString accountTitle(const QString& stored)
-{
-    for (const char* name :
-         {QT_TRANSLATE_NOOP("AccountClass", "Bank"), QT_TRANSLATE_NOOP("AccountClass", "Funding"),
-          QT_TRANSLATE_NOOP("AccountClass", "Clearing"), QT_TRANSLATE_NOOP("AccountClass", "Provider reserves"),
-          QT_TRANSLATE_NOOP("AccountClass", "Receivables"), QT_TRANSLATE_NOOP("AccountClass", "Customer accounts"),
-          QT_TRANSLATE_NOOP("AccountClass", "Merchant accounts"),
-          QT_TRANSLATE_NOOP("AccountClass", "Merchant collections"), QT_TRANSLATE_NOOP("AccountClass", "Suspense"),
-          QT_TRANSLATE_NOOP("AccountClass", "Provider fees"), QT_TRANSLATE_NOOP("AccountClass", "Provider adjustments"),
-          QT_TRANSLATE_NOOP("AccountClass", "Losses")})
-        if (const QLatin1StringView english(name); stored.startsWith(english))
-            return QCoreApplication::translate("AccountClass", name) + stored.mid(english.size());
-    return stored;
-}
 
 TrialBalanceView::TrialBalanceView(Session* session)
     : RecordTable({}), m_session(session), m_balances(new SnapshotModel(balanceColumns, this))

@@ -10,9 +10,6 @@ class SnapshotModel;
 
 namespace tekil::ui::days {
 
-// Translates a name that a closed day stores: that of tekil.account_class, followed by the provider for clearing.
-QString accountTitle(const QString& stored);
-
 class TrialBalanceView : public RecordTable {
     Q_OBJECT
 public:

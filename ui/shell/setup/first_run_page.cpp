@@ -58,8 +58,9 @@ FirstRunPage::FirstRunPage(EmbeddedEngine* engine, QWidget* parent)
       m_next(new Button({})), m_workspace(new WorkspaceForm(engine)),
       m_provider(new SetupForm({u"bank"_s, u"name"_s, u"url"_s, u"capability"_s},
                                {{u"bank"_s, u"simulated"_s}, {u"name"_s, u"bank"_s}})),
-      m_merchant(new SetupForm({u"name"_s, u"currency"_s, u"owner"_s, u"balance"_s},
-                               {{u"name"_s, u"shop"_s}, {u"currency"_s, u"TRY"_s}, {u"balance"_s, u"1000"_s}})),
+      m_merchant(new SetupForm(
+          {u"name"_s, u"business"_s, u"currency"_s, u"owner"_s, u"balance"_s},
+          {{u"name"_s, u"shop"_s}, {u"business"_s, u"shop"_s}, {u"currency"_s, u"TRY"_s}, {u"balance"_s, u"1000"_s}})),
       m_zone(new SetupForm({u"ledgerZone"_s}, {{u"ledgerZone"_s, desktopZone()}})), m_saved(new QCheckBox)
 {
     m_workspace->layout()->addWidget(m_zone);
@@ -266,8 +267,13 @@ bool FirstRunPage::readMerchant()
     }
     const NewSecret key = makeSecret(SecretKind::ApiKey);
     m_result.apiKey = key.shown;
+    const bool isPlatform = values->value(u"business"_s) == u"platform"_s;
     add(changeOf(u"change_merchant"_s, values->value(u"name"_s).toString(),
-                 {{u"change"_s, u"add"_s}, {u"provider"_s, provider}}, key.stored));
+                 {{u"change"_s, u"add"_s}, {u"provider"_s, provider}, {u"settledOnly"_s, isPlatform}}, key.stored));
+    add(changeOf(u"change_provider"_s, provider.toString(),
+                 {{u"change"_s, u"set"_s},
+                  {u"feesPaidBy"_s, u"merchant"_s},
+                  {u"payoutsTo"_s, isPlatform ? u"operator"_s : u"merchant"_s}}));
     return true;
 }
 

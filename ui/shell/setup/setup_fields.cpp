@@ -146,6 +146,22 @@ Fields accessFields()
         {u"connectionTestedAt"_s, {Time, Texts::tr("Tested")}}};
 }
 
+Fields ownerFields()
+{
+    return {{u"business"_s,
+             {Choice, Texts::tr("Whose money is it?"),
+              Texts::tr("A shop bears the provider's fees and receives its payouts. On a platform, merchants bear the "
+                        "fees and withdraw only settled money.")}},
+            {u"feesPaidBy"_s, {Choice, Texts::tr("Fees are paid by")}},
+            {u"payoutsTo"_s,
+             {Choice, Texts::tr("Payouts go to"),
+              Texts::tr("Choose Merchant for your own shop. Each payout then lowers its balance.")}},
+            {u"otherTraffic"_s,
+             {Choice, Texts::tr("Other systems on this account"),
+              Texts::tr("If expected, their lines are posted to one account, without cases.")}},
+            {u"settledOnly"_s, {Flag, Texts::tr("May withdraw only settled card money")}}};
+}
+
 Fields fetchFields()
 {
     return {{u"fetchFrom"_s,
@@ -218,6 +234,7 @@ Fields allFields()
     Fields fields = merchantFields();
     fields.insert(providerFields());
     fields.insert(accessFields());
+    fields.insert(ownerFields());
     fields.insert(fetchFields());
     fields.insert(channelFields());
     fields.insert(otherFields());
@@ -270,6 +287,10 @@ QStringList fixedChoices(const QString& id)
         {u"role"_s, {u"support"_s, u"operations"_s, u"finance"_s, u"auditor"_s, u"admin"_s}},
         {u"channelKind"_s, {u"chat"_s, u"teams"_s, u"discord"_s, u"email"_s}},
         {u"bank"_s, {u"simulated"_s, u"own"_s}},
+        {u"business"_s, {u"shop"_s, u"platform"_s}},
+        {u"feesPaidBy"_s, {u"operator"_s, u"merchant"_s}},
+        {u"payoutsTo"_s, {u"operator"_s, u"merchant"_s}},
+        {u"otherTraffic"_s, {u"none"_s, u"expected"_s}},
         {u"label"_s, {u"test"_s, u"prod"_s}}};
     return choices.value(id);
 }
@@ -278,6 +299,10 @@ QString choiceText(const QString& id, const QString& code)
 {
     if (id == u"role"_s)
         return roleWord(code);
+    if (id == u"otherTraffic"_s)
+        return code == u"none" ? Texts::tr("None") : Texts::tr("Expected");
+    if (id == u"business"_s)
+        return code == u"shop" ? Texts::tr("My own shop") : Texts::tr("A platform for others");
     if (id.endsWith(u"rovider"_s) || id == u"merchant"_s || id == u"profile"_s || id.endsWith(u"urrency"_s)
         || id == u"ledgerZone"_s)
         return code;
@@ -286,6 +311,7 @@ QString choiceText(const QString& id, const QString& code)
                                         {u"idempotent"_s, Texts::tr("Idempotency keys")},
                                         {u"idempotent,inquiry"_s, Texts::tr("Idempotency keys and status inquiry")},
                                         {u"customer"_s, Texts::tr("Customer")},
+                                        {u"operator"_s, Texts::tr("Platform operator")},
                                         {u"merchant"_s, Texts::tr("Merchant")},
                                         {u"simulated"_s, Texts::tr("Simulated bank (moves no real money)")},
                                         {u"own"_s, Texts::tr("A provider at a URL")},
@@ -398,6 +424,10 @@ QString setupProblemText(const QJsonObject& facts)
         {u"internal_provider"_s, Texts::tr("Every merchant may use an internal provider, so it needs no grant.")},
         {u"shared_provider"_s,
          Texts::tr("Every merchant may use this provider until it is granted to one. Grant it to its owner instead.")},
+        {u"one_merchant"_s,
+         Texts::tr("Payouts can go to a merchant only if exactly one merchant may use this provider.")},
+        {u"pays_merchant"_s,
+         Texts::tr("This provider pays out to its one merchant. Change that under Providers, Owners first.")},
         {u"no_customer"_s, Texts::tr("This merchant has no payment or wallet with exactly this customer ID.")},
         {u"open_payment"_s, Texts::tr("This customer's payment %1 is still Processing or Unknown.").arg(id)},
         {u"open_refund"_s, Texts::tr("This customer's refund %1 is still Processing or Unknown.").arg(id)},

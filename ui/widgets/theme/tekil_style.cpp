@@ -274,7 +274,7 @@ void TekilStyle::drawControl(ControlElement element, const QStyleOption* option,
     if (element == CE_HeaderSection || element == CE_HeaderEmptyArea)
         return drawHeaderSection(option, painter, widget);
     if (element == CE_ComboBoxLabel)
-        if (const auto* combo = qstyleoption_cast<const QStyleOptionComboBox*>(option)) {
+        if (const auto* combo = qstyleoption_cast<const QStyleOptionComboBox*>(option); combo && !combo->editable) {
             const bool enabled = has(option, State_Enabled);
             const Tokens& t = tokensFor(widget);
             painter->setPen(enabled ? t.ink : t.ink3);

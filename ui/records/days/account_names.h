@@ -1,0 +1,17 @@
+// The translated names of the chart of accounts.
+#pragma once
+
+#include <QStringList>
+
+namespace tekil::ui {
+
+// "provider fees". An unknown purpose is returned as it is.
+QString purposeName(const QString& purpose);
+// "Provider fees".
+QString purposeTitle(const QString& purpose);
+// Translates a name that a closed day stores: that of tekil.account_class, followed by the provider for clearing.
+QString accountTitle(const QString& stored);
+// The system accounts that a journal entry names by their purpose alone.
+QStringList ownerlessPurposes();
+
+} // namespace tekil::ui
