@@ -2242,10 +2242,16 @@ CREATE TABLE provider_share (
     provider_id bigint NOT NULL,
     currency text NOT NULL,
     merchant_id bigint NOT NULL,
+    paid_currency text NOT NULL,
     sales_minor numeric NOT NULL DEFAULT 0,
+    -- The same sales in the currency that the merchant keeps.
+    paid_minor numeric NOT NULL DEFAULT 0,
     reserve_minor bigint NOT NULL DEFAULT 0,
     reserve_since timestamp with time zone,
-    CONSTRAINT provider_share_pkey PRIMARY KEY (provider_id, currency, merchant_id),
+    -- An opening reserve that is no merchant's. foreign_held_minor is what is left of it.
+    foreign_minor bigint NOT NULL DEFAULT 0,
+    foreign_held_minor bigint NOT NULL DEFAULT 0,
+    CONSTRAINT provider_share_pkey PRIMARY KEY (provider_id, currency, merchant_id, paid_currency),
     CONSTRAINT provider_share_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
 );
 

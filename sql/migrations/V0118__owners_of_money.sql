@@ -84,12 +84,18 @@ create table tekil.provider_share (
     provider_id bigint not null references tekil.provider,
     currency text not null,
     merchant_id bigint not null,
+    paid_currency text not null,
     sales_minor numeric not null default 0,
+    paid_minor numeric not null default 0,
     reserve_minor bigint not null default 0,
     reserve_since timestamptz,
-    primary key (provider_id, currency, merchant_id)
+    foreign_minor bigint not null default 0,
+    foreign_held_minor bigint not null default 0,
+    primary key (provider_id, currency, merchant_id, paid_currency)
 );
 comment on table tekil.provider_share is 'Each merchant''s reported sales and reserve. Merchant 0 has the reserve that names no payment.';
+comment on column tekil.provider_share.paid_minor is 'The same sales in the currency that the merchant keeps.';
+comment on column tekil.provider_share.foreign_minor is 'An opening reserve that is no merchant''s. foreign_held_minor is what is left of it.';
 
 create table tekil.journal_line (
     request_id uuid not null references tekil.action_request,

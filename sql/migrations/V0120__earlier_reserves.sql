@@ -11,7 +11,7 @@ noted as (
     on conflict do nothing
     returning *),
 counted as (
-    insert into tekil.provider_share as s (provider_id, currency, merchant_id, reserve_minor, reserve_since)
-    select n.provider_id, n.currency, 0, sum(n.amount_minor), min(n.source_date) from noted n group by 1, 2 order by 1, 2
-    on conflict (provider_id, currency, merchant_id) do update set reserve_minor = s.reserve_minor + excluded.reserve_minor)
+    insert into tekil.provider_share as s (provider_id, currency, merchant_id, paid_currency, reserve_minor, reserve_since)
+    select n.provider_id, n.currency, 0, n.currency, sum(n.amount_minor), min(n.source_date) from noted n group by 1, 2 order by 1, 2
+    on conflict (provider_id, currency, merchant_id, paid_currency) do update set reserve_minor = s.reserve_minor + excluded.reserve_minor)
 select max(b.line_id)::text, count(*) from batch b

@@ -1,4 +1,4 @@
--- needs: refunds/is_netted holds/short_account holds/refund_room withdrawals/uses_reference accounts/account_problem setup/may_use_provider
+-- needs: unsettled/lost_its_cover refunds/is_netted holds/short_account holds/refund_room withdrawals/uses_reference accounts/account_problem setup/may_use_provider
 -- Why a refund or a withdrawal that was never sent must not be sent now, or null:
 -- account_owes | money_held | switched_off | reference_paid | not_refundable. The refund of an extra charge is nobody's money.
 create or replace function tekil.send_obstacle(kind text, id uuid) returns text
@@ -12,7 +12,8 @@ begin
                        when exists (select from (select * from tekil.withdrawal x where x.reference = w.reference offset 0) o
                                      where o.merchant_id = w.merchant_id and o.withdrawal_id <> id and tekil.uses_reference(o)) then 'reference_paid'
                        when m.disabled or not m.withdrawals_allowed or tekil.account_problem(m.merchant_id, w.account_id, w.currency) is not null
-                         or m.default_provider_id <> w.provider_id and not tekil.may_use_provider(m.merchant_id, w.provider_id) then 'switched_off' end)
+                         or m.default_provider_id <> w.provider_id and not tekil.may_use_provider(m.merchant_id, w.provider_id) then 'switched_off'
+                       when m.withdraws_settled_only and w.approval is not null then case when tekil.lost_its_cover(w) then 'money_held' end end)
               from tekil.withdrawal w join tekil.merchant m on m.merchant_id = w.merchant_id where w.withdrawal_id = id);
     end if;
     return (

@@ -9,6 +9,8 @@ create or replace function tekil.unsettled_money(merchant bigint, of_currency te
     set jit = off
 as $$
 #variable_conflict use_column
+declare
+    collection constant bigint := (select a.account_id from tekil.account a where a.collection_of = merchant and a.currency = of_currency);
 begin
     return query
     with items as (
@@ -27,12 +29,17 @@ begin
         select u.account_id, sum(u.amount_minor), min(u.since) from tekil.unsettled_line u
          where u.merchant_id = merchant or u.account_id = any (accounts) group by u.account_id
         union all
-        select (select a.account_id from tekil.account a where a.collection_of = merchant and a.currency = of_currency),
-               sum(s.reserve_minor) filter (where s.merchant_id = merchant)
-                   + coalesce(ceil(sum(s.reserve_minor) filter (where s.merchant_id = 0) * sum(s.sales_minor) filter (where s.merchant_id = merchant)
-                                   / nullif(sum(s.sales_minor), 0)), 0),
-               min(s.reserve_since) filter (where s.merchant_id in (0, merchant) and s.reserve_minor > 0)
-          from tekil.provider_share s where s.currency = of_currency group by s.provider_id)
+        select collection, ceil(coalesce(r.own_minor * r.paid_minor / nullif(r.sales_minor, 0) + r.shared_minor * r.paid_minor / nullif(r.all_minor, 0),
+                                         case r.currency when of_currency then r.own_minor end)), r.since
+          from (select s.currency, sum(s.reserve_minor) filter (where s.merchant_id = merchant) as own_minor,
+                       coalesce(sum(s.reserve_minor - s.foreign_held_minor) filter (where s.merchant_id = 0), 0) as shared_minor,
+                       sum(s.paid_minor) filter (where s.merchant_id = merchant and s.paid_currency = of_currency) as paid_minor,
+                       sum(s.sales_minor) filter (where s.merchant_id = merchant) as sales_minor, sum(s.sales_minor) as all_minor,
+                       min(s.reserve_since) filter (where s.merchant_id in (0, merchant) and s.reserve_minor > 0) as since
+                  from tekil.provider_share s group by s.provider_id, s.currency) r
+         where r.paid_minor > 0 or r.sales_minor = 0
+        union all
+        select collection, d.owed_minor, null from tekil.debt d where d.account_id = collection) -- such as the fees of wallet top-ups
     select p.account_id, p.amount_minor, greatest(p.amount_minor - coalesce(b.available_minor, 0), 0)::bigint, p.since
       from (select x.account_id, sum(x.amount_minor)::bigint as amount_minor, min(x.since) as since from parts x where x.amount_minor > 0 group by 1) p
       left join lateral (select * from tekil.account_balance x where x.account_id = p.account_id offset 0) b on true

@@ -21,6 +21,13 @@ class JournalTest : public QObject {
     {
         return "\"purpose\":\"clearing\",\"provider\":\"" + shop.provider + "\"";
     }
+// 500.00 in clearing and a reserve of 200.00.
+    static std::string withReserve(const CardShop& shop, const std::string& credited)
+    {
+        const std::string reserve = "\"purpose\":\"reserve\",\"provider\":\"" + shop.provider
+                                    + "\",\"amountMinor\":-20000},{";
+        return entry(reserve + credited, clearingOf(shop), 70'000, {}, 20'000);
+    }
     static std::string itemOf(const CardShop& shop, const std::string& kind)
     {
         return ",\"item\":\""
@@ -48,6 +55,29 @@ private Q_SLOTS:
         shop.report({{"charge", 10'000, 300, "pi_a"}, {"payout", -48'500, 0, "po_550011"}});
         shop.statement(48'500, "po_550011");
         QCOMPARE(shop.balance() + " " + shop.open(), "97.00 0.00 97.00 reported 9700");
+    }
+
+    void anOpeningReserveIsPaidOutAfterItsRelease()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        QCOMPARE(shop.books.act("journal_entry", "OB-1", withReserve(shop, kOpening)), "executed");
+        shop.beOwnShop();
+        shop.sell("a", 100'000);
+        shop.report({{"charge", 100'000, 3'000, "pi_a"}, {"payout", -147'000, 0, "po_550011"}});
+        QCOMPARE(shop.balance(), "0.00 0.00 0.00");
+        shop.report({{"risk_reserved_funds", 20'000}, {"payout", -20'000, 0, "po_550012"}});
+        QCOMPARE(shop.balance() + shop.books.failedChecks(), "0.00 0.00 0.00");
+    }
+
+    void aMerchantsOpeningReserveIsUnsettled()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        QCOMPARE(shop.books.act("journal_entry", "OB-1", withReserve(shop, R"("accountId":)" + shop.collection)),
+                 "executed");
+        QCOMPARE(shop.balance(), "700.00 0.00 500.00");
     }
 
     void anOpeningBalanceMayFollowItsPayout()

@@ -71,6 +71,17 @@ private Q_SLOTS:
         QCOMPARE(shop.balance() + shop.books.openCases() + shop.books.failedChecks(), "10.00 0.00 10.00");
     }
 
+    void moneyThatIsWithdrawnAndPaidOutTooHasACaseAtOnce()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.beOwnShop();
+        shop.sell("a", 10'000);
+        QCOMPARE(shop.withdraw(9'700), "Completed");
+        shop.report({{"charge", 10'000, 300, "pi_a"}, {"payout", -9'700, 0, "po_550011"}});
+        QCOMPARE(shop.books.openCases(), "debt 9700");
+    }
+
     void aFailedPayoutReturnsToTheMerchant()
     {
         Treasury tekil;
@@ -197,6 +208,8 @@ private Q_SLOTS:
         shop.books.sql("update tekil.withheld_line set release_on = release_on - 14");
         shop.books.apply();
         QCOMPARE(shop.balance() + " " + shop.open(), "195.00 0.00 195.00 payout 2000");
+        shop.statement(2'000, "BLOKE R7700001");
+        QCOMPARE(shop.open() + shop.books.system(), "bank -19500");
         QCOMPARE(shop.books.act("void_settlement", file), "executed");
         QCOMPARE(shop.books.system() + shop.books.failedChecks(), "clearing -20000");
     }

@@ -72,6 +72,43 @@ private Q_SLOTS:
                  "ProcessingFailedProcessing");
     }
 
+    void anApprovedWithdrawalIsCheckedAgain()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        shop.set("merchant", shop.name, R"("approveAbove":"0")");
+        shop.sell("a", 10'000);
+        shop.report({{"charge", 10'000, 0, "pi_a"}});
+        const std::string obstacle = "select tekil.send_obstacle('withdrawal', "
+                                     + test::quoted(tekil.accepted(shop.withdrawal(10'000))->id.text()) + ")";
+        shop.sell("b", 15'000);
+        QVERIFY(shop.transfer(shop.collection, shop.wallet, 2'000));
+        QCOMPARE(shop.books.sql(obstacle), "");
+        shop.report({{"dispute", -10'000, 0, "pi_a"}});
+        QCOMPARE(shop.books.sql(obstacle), "money_held");
+    }
+
+    void aReserveHoldsBackAConvertedSale()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        shop.sell("a", 10'000, {}, "USD");
+        shop.report({{"charge", 400'000, 12'000, "pi_a", 0, "100.00,usd"}, {"risk_reserved_funds", -200'000}});
+        QCOMPARE(shop.balance("tekil.collection_account(" + std::to_string(shop.id) + ", 'USD')"), "97.00 0.00 47.00");
+    }
+
+    void aTopUpIsSettledNetOfItsFee()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        shop.sell("a", 10'000, R"(,"creditAccountId":)" + shop.wallet);
+        shop.report({{"charge", 10'000, 300, "pi_a"}});
+        QCOMPARE(shop.balance(shop.wallet), "100.00 0.00 97.00");
+    }
+
     void aReserveIsSharedBySales()
     {
         Treasury tekil;

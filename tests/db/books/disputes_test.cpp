@@ -15,7 +15,10 @@ class DisputesTest : public QObject {
     std::unique_ptr<ShopBooks> m_shop;
     Wanted m_paid;
 
-    std::string postings() const { return m_shop->sql("select count(*) from tekil.dispute_posting"); }
+    std::string postings() const
+    {
+        return m_shop->sql("select count(*) from tekil.ledger_transaction where kind in ('chargeback', 'fee')");
+    }
     std::string refundable() const
     {
         return m_shop->sql(

@@ -115,7 +115,7 @@ private Q_SLOTS:
     void theConsoleKnowsEveryKindAsTheDatabaseDoes()
     {
         const QStringList objects
-            = u"payment refund withdrawal case case file limit operator setup day payments"_s.split(u' ');
+            = u"payment refund withdrawal case case file limit operator setup day payments voucher"_s.split(u' ');
         QStringList kinds;
         for (const ActionKind& kind : actionKinds()) {
             QVERIFY(!kind.text({}).name.isEmpty());

@@ -39,6 +39,8 @@ class SetupPageTest : public ConsoleTest {
         click(panel->acts()->button(action));
         auto* dialog = openDialog<setup::SetupDialog>();
         settle(); // the form loads its choices and the key for secrets
+        if (dialog && noun == u"provider" && action == u"add") // these have no default
+            fill(dialog, {{u"feesPaidBy"_s, u"merchant"_s}, {u"payoutsTo"_s, u"operator"_s}});
         return dialog;
     }
     // Sends the form, and has finance approve it where that is needed. Returns the secret that was shown.

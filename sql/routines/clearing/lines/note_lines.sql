@@ -13,7 +13,8 @@ declare
 begin
     with lines as materialized (
         select l.line_id, l.payment_id, coalesce(l.fee_currency, m.currency) as fee_currency, m.currency,
-               l.other_refs ->> 'payout' as reference, t.is_repeated, l.kind, l.amount_minor, l.settled_minor, p.currency as paid_currency,
+               l.other_refs ->> 'payout' as reference, t.is_repeated, l.kind, l.amount_minor, p.currency as paid_currency,
+               case l.currency when m.currency then l.amount_minor else coalesce(l.settled_minor, m.net_minor + coalesce(l.fee_minor, 0)) end as gross_minor,
                coalesce(p.merchant_id, (select x.merchant_id from tekil.withdrawal x where x.withdrawal_id = l.withdrawal_id)) as merchant_id,
                tekil.line_day(l.event_at, coalesce(l.booking_date, l.value_date), owners.file_zone, owners.ledger_zone) as day, l.value_date,
                coalesce(l.settled_minor, l.amount_minor) - coalesce(l.fee_minor, 0) - coalesce((l.other_refs ->> 'reserveMinor')::bigint, 0)
@@ -43,7 +44,8 @@ begin
                       and x.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')) o on o.file_id = e.file_id
                      and (o.kind, o.amount_minor) = (l.kind, l.amount_minor)
                      and (o.line_id < l.line_id or exists (select from tekil.clearing_line c where c.line_id = o.line_id and c.fee_minor <> 0))
-              where l.payment_id is not null or l.provider_ref is not null) t
+              where case when l.payment_id is null then l.provider_ref is not null
+                         else exists (select from tekil.settlement_line x where x.payment_id = l.payment_id and x.file_id <> l.file_id offset 0) end) t
          where l.is_booked and m.currency is not null
            and case when l.withdrawal_id is not null or l.kind in ('withdrawal', 'withdrawal_return') or l.line_id = any (owners.other_lines) then true
                     when l.payment_id is not null then p.source <> 'account'
@@ -64,10 +66,13 @@ begin
         on conflict do nothing
         returning line_id),
     sales as (
-        insert into tekil.provider_share as s (provider_id, currency, merchant_id, sales_minor)
-        select file.provider_id, l.currency, l.merchant_id, sum(l.net_minor) from lines l join noted n using (line_id)
-         where l.kind = 'sale' and l.merchant_id is not null and l.net_minor > 0 and not l.is_repeated group by 2, 3 order by 2, 3
-        on conflict (provider_id, currency, merchant_id) do update set sales_minor = s.sales_minor + excluded.sales_minor)
+        insert into tekil.provider_share as s (provider_id, currency, merchant_id, paid_currency, sales_minor, paid_minor)
+        select file.provider_id, l.currency, l.merchant_id, case when owners.payout_merchant is null then l.paid_currency else l.currency end,
+               sum(l.gross_minor), sum(case when owners.payout_merchant is null then l.amount_minor else l.gross_minor end)
+          from lines l join noted n using (line_id)
+         where l.kind = 'sale' and l.payment_id is not null and l.amount_minor > 0 and not l.is_repeated group by 2, 3, 4 order by 2, 3, 4
+        on conflict (provider_id, currency, merchant_id, paid_currency) do update
+           set sales_minor = s.sales_minor + excluded.sales_minor, paid_minor = s.paid_minor + excluded.paid_minor)
     select array_agg(tekil.leg(f.part, f.debit, f.credit, f.amount_minor, f.currency, l.day, o.merchant_id, l.payment_id, l.line_id, reference => l.reference,
                foreign_from => case when o.is_other and owners.payout_merchant is not null then coalesce(l.value_date, l.day) end,
                id => tekil.clearing_id(f.part, l.line_id::text))) into fees
@@ -82,7 +87,7 @@ begin
          ('fee', case when o.is_other then 'other_traffic' when o.merchant_id is null or o.is_converted then 'fees' else 'collection' end, 'clearing',
           l.fee_minor, l.fee_currency),
          ('converted_fee', 'collection', 'fees', case when o.is_converted and o.merchant_id is not null
-              then round(l.fee_minor::numeric * l.amount_minor / nullif(coalesce(l.settled_minor, l.net_minor + l.fee_minor), 0))::bigint end,
+              then round(l.fee_minor::numeric * l.amount_minor / nullif(l.gross_minor, 0))::bigint end,
           l.paid_currency)) f (part, debit, credit, amount_minor, currency)
      where f.amount_minor <> 0;
     return fees;

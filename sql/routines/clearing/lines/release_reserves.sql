@@ -24,11 +24,15 @@ begin
              where x.release_on = due.release_on and (c.file_id, c.currency) = (due.file_id, due.currency) limit most))
         returning w.line_id),
     released as (update tekil.clearing_line c set added_minor = c.adjusted_minor from taken t where c.line_id = t.line_id returning c.line_id)
-    select array_agg(tekil.leg('release', 'reserve', 'clearing', -p.amount_minor, p.currency, due.release_on, p.merchant_id, p.payment_id, p.line_id))
+    select array_agg(tekil.leg('release', 'reserve', 'clearing', -p.amount_minor, p.currency, due.release_on, p.merchant_id, p.payment_id, p.line_id,
+                               reference => p.reference))
       into legs from released r join tekil.settlement_posting p on p.transaction_id = tekil.clearing_id('adjustment', r.line_id::text);
     id := tekil.clearing_id('release', concat_ws(' ', due.file_id, due.currency, due.release_on - date 'epoch'));
     insert into tekil.payout as p (payout_id, provider_id, file_id, names, amount_minor, currency, pays_on, next_at)
-    select id, due.provider_id, due.file_id, '{}', -sum(l.amount_minor), due.currency, due.release_on, clock_timestamp()
+    select id, due.provider_id, due.file_id,
+           -- A first name of its own keeps it apart from the sale's payout, whose reference the bank may repeat.
+           'reserve-' || left(id::text, 8) || array_remove(array_agg(distinct l.reference), null), -sum(l.amount_minor),
+           due.currency, due.release_on, clock_timestamp()
       from unnest(legs) l having sum(l.amount_minor) <> 0
     on conflict (payout_id) do update set amount_minor = p.amount_minor + excluded.amount_minor, next_at = excluded.next_at;
     insert into tekil.clearing_payout (payout_id, is_whole) select id, true where found on conflict (payout_id) do update set is_due = true;

@@ -9,7 +9,13 @@ as $$
       from (select -p.amount_minor from tekil.posted_leg p
              where (p.provider_id, p.currency) = ((payout).provider_id, (payout).currency) and p.foreign_from <= (payout).pays_on
             union all
-            select j.foreign_minor from tekil.journal_line j where (j.provider_id, j.currency) = ((payout).provider_id, (payout).currency)
+            select j.foreign_minor from tekil.journal_line j
+             where (j.provider_id, j.currency) = ((payout).provider_id, (payout).currency)
+               and not exists (select from tekil.payout o join tekil.clearing_payout c using (payout_id) -- it went to the operator
+                                where o.provider_id = j.provider_id and o.pays_on >= j.posted_at::date and c.merchant_id is null and c.posted_minor <> 0)
+            union all
+            select s.foreign_minor - s.foreign_held_minor from tekil.provider_share s
+             where (s.provider_id, s.currency) = ((payout).provider_id, (payout).currency)
             union all
             select -c.foreign_minor from tekil.clearing_payout c join tekil.payout o using (payout_id)
              where (o.provider_id, o.currency) = ((payout).provider_id, (payout).currency)

@@ -1,4 +1,4 @@
--- needs: clearing/posting/settlement_leg clearing/posting/owner_account ledger/post_dated days/posting_time unsettled/count_reserve
+-- needs: clearing/posting/settlement_leg clearing/posting/owner_account ledger/post_dated days/time_in_day unsettled/count_reserve
 -- Posts each leg as one transaction, on its source's day. Call it once in a database transaction, so that accounts are locked in order.
 create or replace function tekil.post_settlement(provider bigint, legs tekil.settlement_leg[], posted_by text) returns void
     language plpgsql
@@ -36,7 +36,7 @@ begin
          group by n.source_date order by n.source_date
     loop
         perform tekil.lock_accounts(array(select a.value::bigint from jsonb_each_text(accounts) a));
-        perform tekil.post_dated(one_day.transactions, one_day.effects, tekil.posting_time(one_day.source_date));
+        perform tekil.post_dated(one_day.transactions, one_day.effects, tekil.time_in_day(one_day.source_date));
     end loop;
     perform tekil.count_reserve(provider, l.currency, l.merchant_id, sum(l.amount_minor)::bigint, min(l.source_date))
        from unnest(legs) l where l.debit = 'reserve' group by l.currency, l.merchant_id;

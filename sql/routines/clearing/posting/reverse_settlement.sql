@@ -1,4 +1,4 @@
--- needs: ledger/post_dated days/posting_time days/business_day unsettled/count_reserve clearing/payouts/queue_foreign_shares clearing/post_bank_entries
+-- needs: ledger/post_dated days/time_in_day days/business_day unsettled/count_reserve clearing/payouts/queue_foreign_shares clearing/post_bank_entries
 -- Reverses the transactions of a voided file: one sum for each currency and day, on that day while it is open. Suspense replaces a closed account.
 create or replace function tekil.reverse_settlement(postings uuid[], request uuid, description text, posted_by text) returns void
     language plpgsql
@@ -36,7 +36,7 @@ begin
                  group by e.currency, d.day, e.account_id having sum(e.amount_minor) <> 0) s
           join tekil.account a using (account_id) group by s.id, s.day order by s.day desc, s.id
     loop
-        perform tekil.post_dated(array[row (one.id, 'void', null, description, posted_by)::tekil.transaction_row], one.effects, tekil.posting_time(one.day));
+        perform tekil.post_dated(array[row (one.id, 'void', null, description, posted_by)::tekil.transaction_row], one.effects, tekil.time_in_day(one.day));
     end loop;
     insert into tekil.clearing_change select unnest(withdrawals);
     perform tekil.post_bank_entries(withdrawals, posted_by); -- another statement may list them too

@@ -33,11 +33,11 @@ begin
           cross join lateral (select * from tekil.settlement_line x where x.line_id = i.line_id offset 0) l
           cross join lateral (select * from tekil.settlement_file x where x.file_id = l.file_id offset 0) f
           join unnest(records, texts, marks) as g (record_no, words, marks) on g.record_no = l.record_no
-          cross join lateral (select tekil.account_name(l.other_refs ->> 'acquirerMerchant') as account) a
+          cross join lateral (select tekil.account_name(l.other_refs ->> 'acquirerMerchant') as account offset 0) a
           -- The reference enters a stored hash, so its capitals must not follow the database's locale.
           cross join lateral (select left(upper(translate(substring(l.other_refs ->> 'bank' from '.*[0-9].*'),
                                                           'àáâãäåæçèéêëìíîïðñòóôõöøùúûüýþğış',
-                                                          'ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏÐÑÒÓÔÕÖØÙÚÛÜÝÞĞIŞ') collate "C"), 16) as reference) r
+                                                          'ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏÐÑÒÓÔÕÖØÙÚÛÜÝÞĞIŞ') collate "C"), 16) as reference offset 0) r
          where l.kind = 'entry' and l.is_booked and l.amount_minor <> 0
            and coalesce(l.value_date, l.booking_date) is not null),
     kept as (

@@ -33,6 +33,11 @@ begin
     raise sqlstate 'TKDRY';
 exception when sqlstate 'TKDRY' then
     return;
+when lock_not_available then
+    if clock_timestamp() > statement_timestamp() + interval '3 seconds' then
+        raise lock_not_available using message = 'an import or another void is using these payouts; try again in a moment';
+    end if;
+    select * into entries, cases, outcomes from tekil.dry_run_void(file);
 end
 $$;
 revoke all on function tekil.dry_run_void from public;

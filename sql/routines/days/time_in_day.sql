@@ -1,7 +1,7 @@
 -- needs: days/day_start
 -- The time of a posting for this day: in the day's last minute, after its payments, or now if it has not ended. The first open day
 -- replaces a closed one. Batches get different instants, because the close and the ledger check divide their work by time.
-create or replace function tekil.posting_time(of_day date) returns timestamptz
+create or replace function tekil.time_in_day(of_day date) returns timestamptz
     language sql
     set search_path = pg_catalog
 as $$
@@ -10,4 +10,4 @@ as $$
                      + interval '1 second' * (extract(epoch from clock_timestamp()) % 3600 / 61))
       from tekil.ledger_calendar c where c.only_row
 $$;
-revoke all on function tekil.posting_time from public;
+revoke all on function tekil.time_in_day from public;
