@@ -1409,7 +1409,7 @@ CREATE TABLE ledger_transaction (
 ) WITH (autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 CREATE INDEX ledger_transaction_reversal_of ON ledger_transaction USING btree (reversal_of) WHERE reversal_of IS NOT NULL;
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON ledger_transaction FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
-CREATE TRIGGER clearing_change AFTER INSERT ON ledger_transaction FOR EACH ROW WHEN (new.kind <> 'charge'::text AND new.operation_id IS NOT NULL) EXECUTE FUNCTION queue_clearing_change();
+CREATE TRIGGER clearing_change AFTER INSERT ON ledger_transaction FOR EACH ROW WHEN ((new.kind <> ALL (ARRAY['charge'::text, 'fee'::text])) AND new.operation_id IS NOT NULL) EXECUTE FUNCTION queue_clearing_change();
 CREATE TRIGGER in_open_day AFTER INSERT ON ledger_transaction FOR EACH ROW WHEN (new.posted_at < transaction_timestamp()) EXECUTE FUNCTION check_transaction_date();
 
 CREATE TABLE limit_measure (
@@ -3167,8 +3167,7 @@ CREATE TABLE unsettled_line (
     amount_minor bigint NOT NULL,
     since timestamp with time zone NOT NULL,
     available_on date NOT NULL,
-    CONSTRAINT unsettled_line_pkey PRIMARY KEY (line_id),
-    CONSTRAINT unsettled_line_line_id_fkey FOREIGN KEY (line_id) REFERENCES clearing_line(line_id) ON DELETE CASCADE
+    CONSTRAINT unsettled_line_pkey PRIMARY KEY (line_id)
 );
 CREATE INDEX unsettled_line_due ON unsettled_line USING btree (available_on);
 

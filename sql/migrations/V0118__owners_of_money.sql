@@ -63,7 +63,7 @@ create index settlement_posting_foreign on tekil.settlement_posting (provider_id
 create trigger append_only before update or delete or truncate on tekil.settlement_posting for each statement execute function tekil.refuse_change();
 
 create table tekil.unsettled_line (
-    line_id bigint primary key references tekil.clearing_line on delete cascade,
+    line_id bigint primary key,
     merchant_id bigint not null,
     account_id bigint not null,
     amount_minor bigint not null,

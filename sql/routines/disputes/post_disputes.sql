@@ -41,6 +41,7 @@ begin
             case leg.kind when 'chargeback' then leg.minor else 0 end, case leg.purpose when 'suspense' then leg.minor else 0 end,
             case leg.kind when 'fee' then leg.minor else 0 end, source.line_id, source.day);
     end loop;
+    insert into tekil.clearing_change select paid.operation_id where found;
 end
 $$;
 revoke all on function tekil.post_disputes(tekil.payment, text) from public;

@@ -21,9 +21,6 @@ begin
                                     when w.is_return then abs(g.gross_minor) else -abs(g.gross_minor) end
                           from tekil.withdrawal_line w where w.line_id = l.line_id)
                     when l.kind in ('fee', 'tax', 'payout', 'adjustment', 'reserve', 'conversion', 'entry') then 0
-                    when l.kind = 'sale' and l.payment_id is not null
-                         and not exists (select from tekil.settlement_line o where o.payment_id = l.payment_id and o.line_id <> l.line_id offset 0)
-                        then g.gross_minor
                     when exists (select from tekil.told_elsewhere(l) e (file_id)
                                   where e.file_id < l.file_id or l.payment_id is null
                                      or exists (select from tekil.settlement_line o join tekil.clearing_line x using (line_id)

@@ -3,6 +3,8 @@
 create or replace function tekil.line_legs(file tekil.settlement_file, lines bigint[], is_last boolean) returns tekil.settlement_leg[]
     language plpgsql
     set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
 as $$
 declare
     owners constant tekil.line_owners := tekil.owners_of_lines(file.provider_id, lines);
@@ -11,7 +13,9 @@ declare
 begin
     if tekil.uses_clearing(file.provider_id) then
         legs := tekil.note_lines(file, lines, owners);
-        legs := legs || tekil.claim_amounts(lines, owners);
+        if exists (select from tekil.clearing_line c where c.line_id = any (lines) and c.claimed_minor is null) then
+            legs := legs || tekil.claim_amounts(lines, owners);
+        end if;
         if is_last and file.known_count > 0 then
             legs := legs || tekil.late_fees(file.file_id, owners);
         end if;

@@ -19,6 +19,8 @@ begin
                tekil.line_day(l.event_at, coalesce(l.booking_date, l.value_date), owners.file_zone, owners.ledger_zone) as day, l.value_date,
                coalesce(l.settled_minor, l.amount_minor) - coalesce(l.fee_minor, 0) - coalesce((l.other_refs ->> 'reserveMinor')::bigint, 0)
                    - m.net_minor as excess_minor, coalesce(l.net_remainder, 0) as remainder,
+               -- A payment's only line needs nothing of tekil.claim_amounts.
+               p.is_only and l.kind = 'sale' and l.currency = m.currency and l.settled_minor is null and l.other_refs -> 'reserveMinor' is null as is_plain,
                case when l.kind = 'payout' then 0 else m.net_minor end as net_minor,
                case when t.has_fee then 0
                     -- Its dispute posts the fee, which an event may have reported first.
@@ -28,7 +30,9 @@ begin
           from unnest(line_ids) i (line_id)
          cross join lateral (select x from tekil.settlement_line x where x.line_id = i.line_id offset 0) w (whole)
          cross join lateral (select (w.whole).*) l
-          left join lateral (select x.merchant_id, x.source, x.currency from tekil.payment x where x.operation_id = l.payment_id offset 0) p on true
+          left join lateral (select x.merchant_id, x.source, x.currency,
+                                    not exists (select from tekil.settlement_line o where o.payment_id = l.payment_id and o.line_id <> l.line_id offset 0) as is_only
+                               from tekil.payment x where x.operation_id = l.payment_id offset 0) p on true
          cross join lateral (select coalesce(l.net_currency, l.settled_currency, l.currency, l.fee_currency) as currency,
                     coalesce(l.net_minor, coalesce(l.settled_minor, l.amount_minor, 0) - coalesce(l.fee_minor, 0)) as net_minor) m
          -- Another report may list the same movement, with or without its fee.
@@ -44,8 +48,7 @@ begin
                       and x.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')) o on o.file_id = e.file_id
                      and (o.kind, o.amount_minor) = (l.kind, l.amount_minor)
                      and (o.line_id < l.line_id or exists (select from tekil.clearing_line c where c.line_id = o.line_id and c.fee_minor <> 0))
-              where case when l.payment_id is null then l.provider_ref is not null
-                         else exists (select from tekil.settlement_line x where x.payment_id = l.payment_id and x.file_id <> l.file_id offset 0) end) t
+              where coalesce(not p.is_only, l.provider_ref is not null)) t
          where l.is_booked and m.currency is not null
            and case when l.withdrawal_id is not null or l.kind in ('withdrawal', 'withdrawal_return') or l.line_id = any (owners.other_lines) then true
                     when l.payment_id is not null then p.source <> 'account'
@@ -54,14 +57,15 @@ begin
                           from (select x.payment_id from tekil.settlement_line x where x.file_id = file.file_id and x.payment_id is not null limit 1000) n)
                     else true end),
     noted as (
-        insert into tekil.clearing_line (line_id, provider_id, file_id, fee_minor, net_minor, currency, reference, fraction)
+        insert into tekil.clearing_line (line_id, provider_id, file_id, fee_minor, net_minor, currency, reference, fraction, claimed_minor, adjusted_minor)
         select l.line_id, file.provider_id, file.file_id, l.fee_minor,
                -- The first report counted the gross amount for the payout, unless only this one names the payout.
                case when l.is_repeated and exists (
                              select from tekil.settlement_line o join tekil.clearing_line c on c.line_id = o.line_id
                               where o.payment_id = l.payment_id and o.file_id <> file.file_id and c.reference = l.reference)
                     then -l.fee_minor else l.net_minor end, l.currency, l.reference,
-               case when abs(l.excess_minor) <= 2 then nullif(l.excess_minor * 100000000 - l.remainder, 0) end
+               case when abs(l.excess_minor) <= 2 then nullif(l.excess_minor * 100000000 - l.remainder, 0) end,
+               case when l.is_plain then l.amount_minor end, case when l.is_plain then 0 end
           from lines l order by l.line_id
         on conflict do nothing
         returning line_id),

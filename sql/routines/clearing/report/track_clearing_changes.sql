@@ -11,9 +11,10 @@ $$;
 revoke all on function tekil.queue_clearing_change() from public;
 create or replace trigger clearing_change after update of status on tekil.payment
     for each row when (new.source <> 'account' and new.status = 'Completed') execute function tekil.queue_clearing_change();
--- Refunds, disputes, bookings and resolutions all post with their payment's id.
+-- Refunds, disputes, bookings and resolutions all post with their payment's id. A line's fee changes no item, and tekil.post_disputes
+-- queues a dispute's.
 create or replace trigger clearing_change after insert on tekil.ledger_transaction
-    for each row when (new.kind <> 'charge' and new.operation_id is not null) execute function tekil.queue_clearing_change();
+    for each row when (new.kind not in ('charge', 'fee') and new.operation_id is not null) execute function tekil.queue_clearing_change();
 create or replace trigger clearing_change after update of written_off_minor on tekil.reconciliation_case
     for each row when (new.written_off_minor <> old.written_off_minor) execute function tekil.queue_clearing_change();
 
@@ -58,9 +59,13 @@ create or replace function tekil.follow_clearing_lines() returns trigger
     set jit = off
 as $$
 begin
+    if tg_op = 'DELETE' then -- a foreign key would cost a check for each line
+        delete from tekil.unsettled_line u where u.line_id = any (array(select c.line_id from changed c));
+    end if;
     with lines as materialized (
         select c.*, coalesce(l.payment_id, l.withdrawal_id) as payment_id, coalesce(l.fee_currency, c.currency) as fee_currency, l.value_date
-          from changed c cross join lateral (select * from tekil.settlement_line x where x.line_id = c.line_id offset 0) l),
+          from changed c cross join lateral (select x.payment_id, x.withdrawal_id, x.fee_currency, x.value_date
+                                               from tekil.settlement_line x where x.line_id = c.line_id offset 0) l),
     queued as (
         insert into tekil.clearing_change (operation_id)
         select distinct l.payment_id from lines l where l.payment_id is not null and l.claimed_minor <> 0)
