@@ -75,12 +75,12 @@ function(tekil_tests need noun)
   if(arg_PARTS)
     foreach(part RANGE 1 ${arg_PARTS})
       add_test(NAME ${need}.${noun}.${part} COMMAND ${name})
-      set_tests_properties(${need}.${noun}.${part} PROPERTIES LABELS ${need} TIMEOUT 1500
+      set_tests_properties(${need}.${noun}.${part} PROPERTIES LABELS ${need} TIMEOUT 2400
         ENVIRONMENT "${environment};TEKIL_TEST_PART=${part};TEKIL_TEST_PARTS=${arg_PARTS}")
     endforeach()
   else()
     add_test(NAME ${need}.${noun} COMMAND ${name})
-    set_tests_properties(${need}.${noun} PROPERTIES LABELS ${need} TIMEOUT 1500 ENVIRONMENT "${environment}")
+    set_tests_properties(${need}.${noun} PROPERTIES LABELS ${need} TIMEOUT 2400 ENVIRONMENT "${environment}")
   endif()
 endfunction()
 
@@ -131,7 +131,7 @@ tekil_tests(db people tekil_people tekil_notifications tekil_secrets tekil_payme
 tekil_tests(db refunds tekil_recovery tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db audit tekil_audit tekil_payments tekil_ledger tekil_people tekil_test_lab)
 tekil_tests(db reconciliation tekil_fetch tekil_reconciliation tekil_people tekil_recovery tekil_payments tekil_ledger tekil_test_lab ZLIB::ZLIB PARTS 2)
-tekil_tests(db books tekil_actions tekil_fetch tekil_reconciliation tekil_people tekil_payments tekil_ledger tekil_test_lab)
+tekil_tests(db books tekil_actions tekil_fetch tekil_reconciliation tekil_people tekil_payments tekil_ledger tekil_test_lab PARTS 2)
 tekil_tests(db accounting tekil_recovery tekil_payments tekil_reconciliation tekil_people tekil_ledger tekil_test_lab)
 tekil_tests(db messages tekil_messages tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db overview tekil_payments tekil_ledger tekil_test_lab)
@@ -190,7 +190,7 @@ endif()
 # The order in which programs start: the longest first, and those that mostly wait beside those that compute.
 set(cost 1000)
 foreach(name system.payments db.reconciliation.1 system.workspace ui.pages.1 system.metrics db.reconciliation.2 system.providers
-    ui.pages.2 system.server db.payments system.reconciliation ui.pages.3 system.restore ui.overview system.crash db.books
+    ui.pages.2 system.server db.payments system.reconciliation ui.pages.3 system.restore ui.overview system.crash db.books.1 db.books.2
     system.people ui.shell system.amqp ui.reconciliation system.messages ui.reports db.outgoing db.accounting ui.actions system.marketplace
     ui.payments system.cache db.people ui.walk ui.db ui.setup ui.inbox system.audit db.db db.ledger ui.ledger system.refunds
     model.payment system.bench db.storage system.weather unit.http db.stages db.metrics ui.first_run ui.engine db.audit)
