@@ -2026,6 +2026,18 @@ CREATE TABLE payout_trace (
 );
 CREATE INDEX payout_trace_reference ON payout_trace USING btree (reference);
 
+CREATE TABLE posting_failure (
+    provider_id bigint NOT NULL,
+    file_id bigint NOT NULL,
+    payout_id uuid,
+    error text NOT NULL,
+    tries integer NOT NULL DEFAULT 1,
+    since timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+    retry_at timestamp with time zone NOT NULL,
+    CONSTRAINT posting_failure_pkey PRIMARY KEY (provider_id),
+    CONSTRAINT posting_failure_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
+);
+
 CREATE TABLE prepared_charge (
     provider_id bigint NOT NULL,
     reference text NOT NULL,

@@ -100,6 +100,12 @@ groups:
         annotations:
           summary: Fetched settlement rows could not be read, and are not in the ledger.
           next_step: Read the reasons in the provider's latest files on the Reconciliation page.
+      - alert: TekilPostingFailing
+        expr: job:alarm_firing:max{alarm="posting_failing"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A provider's report or payout cannot be posted to the ledger.
+          next_step: Read the error in the console's alarm, and void the file if it is wrong.
       - alert: TekilPayoutLate
         expr: job:alarm_firing:max{alarm="payout_late"} == 1
         labels: {severity: warning}

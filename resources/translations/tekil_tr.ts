@@ -2473,6 +2473,10 @@
         <source>This opens a new suspense case. To end one, use its action Move from suspense.</source>
         <translation>Bu işlem yeni bir askı vakası açar. Var olan bir vakayı kendi sayfasından sonuçlandırın.</translation>
     </message>
+    <message>
+        <source>Other files replace some of these lines. Their postings follow, and are not shown here.</source>
+        <translation>Bu satırların bir kısmının yerini başka dosyalardaki satırlar alır. Onların kayıtları sonradan yapılır ve burada gösterilmez.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -2971,6 +2975,15 @@
     <message>
         <source>Import the provider&apos;s reports, or limit this merchant to settled money in Setup.</source>
         <translation>Sağlayıcının raporlarını içe aktarın veya Tanımlar sayfasında bu işyerini valörü gelmiş parayla sınırlayın.</translation>
+    </message>
+    <message>
+        <source>Settlements of %1 cannot be posted</source>
+        <translation>%1 hakedişleri deftere kaydedilemiyor</translation>
+    </message>
+    <message>
+        <source>Void the file if it is wrong. %1</source>
+        <comment>a file and its error</comment>
+        <translation>Dosya hatalıysa iptal edin. %1</translation>
     </message>
 </context>
 <context>

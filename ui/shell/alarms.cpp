@@ -240,6 +240,8 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("Payments through %1 are being refused").arg(alarm.subject);
     if (alarm.kind == u"fetch_failing"_s)
         return Words::tr("Settlement data of %1 cannot be fetched").arg(alarm.subject);
+    if (alarm.kind == u"posting_failing"_s)
+        return Words::tr("Settlements of %1 cannot be posted").arg(alarm.subject);
     if (alarm.kind == u"payout_late"_s)
         return Words::tr("Late payouts from %1: %2").arg(alarm.subject).arg(items);
     if (alarm.kind == u"unsettled_withdrawal"_s)
@@ -330,6 +332,8 @@ QString alarmNextStep(const Alarm& alarm)
         return refusalNextStep(alarm.cause);
     if (alarm.kind == u"fetch_failing"_s)
         return fetchNextStep(alarm.cause);
+    if (alarm.kind == u"posting_failing"_s)
+        return Words::tr("Void the file if it is wrong. %1", "a file and its error").arg(alarm.cause);
     if (alarm.kind == u"payout_late"_s)
         return Words::tr("Import the bank statement, or contact the provider.");
     if (alarm.kind == u"unsettled_withdrawal"_s)
@@ -407,7 +411,7 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"inbox"_s, u"kind:payout provider:"_s + alarm.subject};
     if (alarm.kind == u"unsettled_withdrawal"_s)
         return {u"reconciliation"_s, u"tab:clearing"_s};
-    if (alarm.kind == u"fetch_rejected"_s)
+    if (alarm.kind == u"fetch_rejected"_s || alarm.kind == u"posting_failing"_s)
         return {u"reconciliation"_s, u"tab:files"_s};
     if (alarm.kind == u"fetch_failing"_s || (alarm.kind == u"provider_refusing"_s && alarm.cause == u"disabled"_s))
         return {u"setup"_s, {}};

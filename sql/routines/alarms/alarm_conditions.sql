@@ -1,4 +1,4 @@
--- needs: refusals/refusing_providers secrets/key_problems overview/due_unknown_payments overview/open_withdrawal inbox/waiting_item
+-- needs: clearing/failed_posting refusals/refusing_providers secrets/key_problems overview/due_unknown_payments overview/open_withdrawal inbox/waiting_item
 -- The alarms that follow directly from stored state. Engines record their history; consoles also read them live, so they
 -- show while no engine runs. An acknowledgement holds until worsened_at passes it.
 -- PL/pgSQL keeps the plan, which takes longer to make than to run.
@@ -95,6 +95,9 @@ begin
      cross join lateral (select coalesce(f.failing_since, greatest(f.next_at, f.leased_until)) as since) s
      where f.starts_on is not null
        and (f.failing_since is not null and f.error_cause <> 'rate_limited' or s.since < moment - interval '15 minutes')
+    union all
+    select 'posting_failing', v.name, 2, 1, x.since, x.since, null
+      from tekil.failed_posting x join tekil.provider v using (provider_id) where x.tries > 1
     union all
     select 'fetch_rejected', v.name, 3, f.rejected_rows, f.rejected_at, f.rejected_at, null
       from tekil.settlement_fetch f join tekil.provider v using (provider_id) where f.rejected_at > moment - interval '7 days'

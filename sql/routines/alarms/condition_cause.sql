@@ -1,3 +1,4 @@
+-- needs: clearing/failed_posting
 -- Why a state alarm of tekil.alarm_conditions is active. Null for a kind that has only one cause.
 create or replace function tekil.condition_cause(alarm_kind text, alarm_subject text) returns text
     language plpgsql stable
@@ -12,6 +13,9 @@ begin
     elsif alarm_kind = 'fetch_failing' then
         return (select case when f.failing_since is null then 'overdue' else f.error_cause end
                   from tekil.settlement_fetch f join tekil.provider v using (provider_id) where v.name = alarm_subject);
+    elsif alarm_kind = 'posting_failing' then
+        return (select format('"%s": %s', x.file_name, x.error) from tekil.failed_posting x join tekil.provider v using (provider_id)
+                 where v.name = alarm_subject);
     elsif alarm_kind = 'clock' then
         return (select case when i.clock_offset_seconds > 0 then 'fast' else 'slow' end from tekil.engine_instance i
                  where i.ended_at is null and i.host || ':' || i.pid = alarm_subject

@@ -19,6 +19,7 @@ select * from (values
     ('provider_refusing', 'Payments through %s are being refused', 'Requests'),
     ('fetch_failing', 'Settlement data of %s cannot be fetched', null),
     ('fetch_rejected', 'Rows fetched from %s were rejected', 'Rows'),
+    ('posting_failing', 'Settlements of %s cannot be posted', null),
     ('payout_late', 'Payouts from %s are late', 'Payouts'),
     ('unsettled_withdrawal', 'Merchant %s withdrew money that is not settled', null),
     ('clock', 'The clock of engine %s is wrong', 'Offset in seconds'),
