@@ -18,7 +18,7 @@ begin
                       and (e.at > w.completed_at or not exists (
                            select from tekil.alarm_answer a where (a.kind, a.subject, a.answer) = (e.kind, e.subject, 'acknowledged') and a.at > e.at)))
              group by 1, 2, 3) g
-     cross join lateral tekil.settled_money(g.merchant_id, g.currency, g.accounts) s
+     cross join lateral tekil.settled_money(g.merchant_id, g.currency, g.accounts, false) s
      where least(s.amount_minor, s.total_minor) < 0;
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: unsettled/settled_money
+-- needs: unsettled/pays_merchant unsettled/settled_money
 -- Whether a chargeback, a refund or a reserve has taken the settled money of a withdrawal that waited for approval, at a merchant who
 -- may withdraw only that. Later transfers do not count, because their recipients wait instead.
 create or replace function tekil.lost_its_cover(w tekil.withdrawal) returns boolean
@@ -10,7 +10,7 @@ begin
                        select coalesce(sum(e.amount_minor), 0) from tekil.ledger_entry e
                         where e.account_id = w.account_id and e.posted_at >= w.created_at and e.amount_minor < 0
                           and (select t.kind from tekil.ledger_transaction t where t.transaction_id = e.transaction_id) in ('transfer', 'charge'))
-              from tekil.settled_money(w.merchant_id, w.currency, array[w.account_id]) s) is true;
+              from tekil.settled_money(w.merchant_id, w.currency, array[w.account_id], not tekil.pays_merchant(w.provider_id, w.merchant_id)) s) is true;
 end
 $$;
 revoke all on function tekil.lost_its_cover from public;

@@ -2,7 +2,7 @@
 -- The settled part of what each of these accounts has available. It is negative if unsettled money has left the account.
 -- Unsettled money that left another account may have come here, so transfers and wallet payments since then count against it. In that
 -- case total_minor, the settled money of all the merchant's accounts, is a second limit; otherwise it is null.
-create or replace function tekil.settled_money(merchant bigint, of_currency text, accounts bigint[])
+create or replace function tekil.settled_money(merchant bigint, of_currency text, accounts bigint[], operator_pays boolean)
     returns table (account_id bigint, amount_minor bigint, total_minor bigint)
     language plpgsql stable rows 1
     set search_path = pg_catalog
@@ -11,7 +11,7 @@ as $$
 #variable_conflict use_column
 begin
     return query
-    with unsettled as materialized (select * from tekil.unsettled_money(merchant, of_currency, accounts))
+    with unsettled as materialized (select * from tekil.unsettled_money(merchant, of_currency, accounts, operator_pays))
     select a.id,
            ((select b.available_minor from tekil.account_balance b where b.account_id = a.id) - coalesce(u.own_minor, 0)
             - case when u.spent_minor > 0 then least(u.spent_minor, (

@@ -1,8 +1,9 @@
--- needs: clearing/report/payment_clearing_items ledger/account_balance
+-- needs: unsettled/awaited_payouts clearing/report/payment_clearing_items ledger/account_balance
 -- The card money that providers have not made available, by the account that it was credited to: unreported payments, lines before
 -- their value date, and reserves. A reserve that names no payment is divided by reported sales. spent_minor has left that account.
--- It covers the merchant's payments, and other merchants' payments into `accounts`.
-create or replace function tekil.unsettled_money(merchant bigint, of_currency text, accounts bigint[])
+-- It covers the merchant's payments, and other merchants' payments into `accounts`. With operator_pays, everything at a provider
+-- that pays the merchant directly counts too, because the operator never receives it.
+create or replace function tekil.unsettled_money(merchant bigint, of_currency text, accounts bigint[], operator_pays boolean)
     returns table (account_id bigint, amount_minor bigint, spent_minor bigint, since timestamptz)
     language plpgsql stable rows 10
     set search_path = pg_catalog
@@ -11,6 +12,7 @@ as $$
 #variable_conflict use_column
 declare
     collection constant bigint := (select a.account_id from tekil.account a where a.collection_of = merchant and a.currency = of_currency);
+    direct constant bigint[] := array(select v.provider_id from tekil.provider v where operator_pays and v.payout_merchant_id = merchant);
 begin
     return query
     with items as (
@@ -23,11 +25,15 @@ begin
           left join (select substr(x.item_subject, 9)::uuid as operation_id, x.item_kind as kind, x.currency, sum(x.amount_minor) as amount_minor
                        from tekil.journal_line x where x.item_subject like 'payment/%' group by 1, 2, 3) j using (operation_id, kind, currency)
          where i.currency = of_currency and i.account_id is not null and (i.merchant_id = merchant or i.account_id = any (accounts))
-           and i.kind <> 'unmatched_line'
+           and i.kind <> 'unmatched_line' and i.provider_id <> all (direct)
          group by i.account_id, i.operation_id
         union all
         select u.account_id, sum(u.amount_minor), min(u.since) from tekil.unsettled_line u
-         where u.merchant_id = merchant or u.account_id = any (accounts) group by u.account_id
+         where (u.merchant_id = merchant or u.account_id = any (accounts))
+           and (direct = '{}' or (select l.provider_id from tekil.settlement_line l where l.line_id = u.line_id) <> all (direct))
+         group by u.account_id
+        union all
+        select collection, tekil.awaited_payouts(merchant, of_currency), '-infinity' where direct <> '{}'
         union all
         select collection, ceil(coalesce(r.own_minor * r.paid_minor / nullif(r.sales_minor, 0) + r.shared_minor * r.paid_minor / nullif(r.all_minor, 0),
                                          case r.currency when of_currency then r.own_minor end)), r.since

@@ -11,7 +11,10 @@ begin
         return greatest(available, 0);
     end if;
     return (select greatest(least(s.amount_minor, s.total_minor), 0)
-              from tekil.account a, tekil.settled_money(merchant, a.currency, array[account]) s where a.account_id = account);
+              from tekil.account a, tekil.settled_money(merchant, a.currency, array[account], not exists (
+                       select from tekil.provider v
+                        where v.payout_merchant_id = merchant and (v.kind = 'stripe' or 'withdraw' = any (v.features)))) s
+             where a.account_id = account);
 end
 $$;
 revoke all on function tekil.withdrawable from public;

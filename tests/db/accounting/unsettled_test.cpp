@@ -109,6 +109,32 @@ private Q_SLOTS:
         QCOMPARE(shop.balance(shop.wallet), "100.00 0.00 97.00");
     }
 
+    void moneyThatItsProviderPaysOutCannotLeaveThroughAnother()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.beOwnShop();
+        shop.set("merchant", shop.name, R"("settledOnly":true)");
+        shop.sell("a", 10'000);
+        shop.report({{"charge", 10'000, 300, "pi_a"}});
+        QCOMPARE(shop.withdraw(1), "Failed");
+        QVERIFY(shop.transfer(shop.collection, shop.wallet, 2'000));
+        QCOMPARE(shop.withdraw(1, shop.wallet), "Failed");
+        QVERIFY(shop.transfer(shop.wallet, shop.collection, 2'000));
+        shop.report({{"payout", -4'000, 0, "po_550011"}, {"payout", -1'000, 0, "po_550012"}});
+        shop.statement(1'000, "po_550012");
+        QCOMPARE(shop.balance(), "47.00 0.00 47.00");
+
+        // A sale at one of the operator's providers.
+        const std::string own = std::exchange(shop.provider, shop.addProvider(shop.name + "-cards", "stripe"));
+        shop.sell("b", 3'000);
+        shop.report({{"charge", 3'000, 0, "pi_b"}});
+        QCOMPARE(shop.withdraw(3'001), "Failed");
+        QCOMPARE(shop.withdraw(3'000), "Completed");
+        shop.gate = own;
+        QCOMPARE(shop.withdraw(4'700), "Completed");
+    }
+
     void aReserveIsSharedBySales()
     {
         Treasury tekil;
