@@ -1,4 +1,4 @@
--- needs: corrections/booking_count bookings/is_declined_duplicate cases/forget_dismissed payments/charge_reference settlement/payouts/payout_standing bookings/review_cases
+-- needs: bookings/is_duplicate corrections/booking_count bookings/is_declined_duplicate cases/forget_dismissed payments/charge_reference settlement/payouts/payout_standing bookings/review_cases
 -- Opens cases, in the transaction of what they are about: of a payment, or of what has its own subject, such as a settlement
 -- line that names none, or a payout, of which what did not come is at risk. The same truth told again, even of a resolved case, changes nothing; another truth of an open case is
 -- added to it. Returns how many were opened.
@@ -14,13 +14,18 @@ declare
     moment timestamptz := clock_timestamp();
 begin
     -- An extra charge that is reported after its decline was booked revises that decline, as the payment's own charge would.
+    -- A settlement line does so before the booking too.
     if kinds && array['late_capture', 'duplicate_charge'] then
         select array_agg(case when d.is_declined then 'late_decline' else i.kind end order by i.place),
                array_agg(i.truth || case when d.is_declined then ' reinstated ' || tekil.booking_count(i.subject) else '' end order by i.place)
           into kinds, truths
-          from unnest(kinds, subjects, truths) with ordinality as i (kind, subject, truth, place)
-         cross join lateral (select i.kind in ('late_capture', 'duplicate_charge') and tekil.is_declined_duplicate(i.subject, i.truth)
-                                    as is_declined offset 0) d;
+          from unnest(kinds, subjects, truths, told) with ordinality as i (kind, subject, truth, facts, place)
+         cross join lateral (
+             select i.kind in ('late_capture', 'duplicate_charge') and (tekil.is_declined_duplicate(i.subject, i.truth) or i.facts ? 'lineId' and exists (
+                        select from tekil.reconciliation_case c join tekil.reconciliation_case_fact f using (case_id)
+                         where c.kind = 'late_decline' and c.state = 'open' and c.subject = i.subject and tekil.is_duplicate(i.subject, i.truth)
+                           and tekil.charge_reference(i.subject, f.facts ->> 'providerReference') = tekil.charge_reference(i.subject, i.truth)))
+                    as is_declined offset 0) d;
     end if;
     perform tekil.forget_dismissed(kinds, subjects, truths, told);
     -- A line is news beside a response or event with the same reference if its money differs. For a refund it always is,

@@ -294,6 +294,25 @@ private Q_SLOTS:
         QCOMPARE(books().previewed["warnings"_L1].toArray(), QJsonArray{u"report_retracted"_s});
     }
 
+    void aDuplicateCanReturnBeforeItsDeclineIsBooked()
+    {
+        books().report(ShopBooks::row(1, "charge", m_paid, 10'000));
+        report("captured", "pi_again");
+        book("duplicate_charge");
+        const std::string ledger = wallet() + books().system();
+        report("declined", "pi_again");
+        books().approved({.kind = "book_difference", .object = books().caseOf("late_decline"), .reasonCode = "other"});
+        report("captured", "pi_again");
+        QCOMPARE(books().execute(), "stale"s);
+        Wanted again = m_paid;
+        again.invoice = "again";
+        books().report(ShopBooks::row(2, "charge", again, 10'000));
+        QCOMPARE(book("late_decline"), "object_state"s); // nothing is left to book
+        QCOMPARE(books().act("close_case", books().caseOf("late_decline")), "executed"s);
+        QCOMPARE(wallet() + books().system(), ledger);
+        QCOMPARE(books().sql("select x.status from tekil.payment p, tekil.extra_charges(p) x"), "due"s);
+    }
+
     void aLateChargeThatWasKeptPaysItsRefundAndItsChargeback()
     {
         m_paid = books().topUp("L", 5'000, "unknown");
