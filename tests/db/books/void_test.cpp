@@ -49,6 +49,13 @@ class VoidTest : public QObject {
     }
     std::string charge(std::int64_t feeMinor) const { return ShopBooks::row(1, "charge", m_paid, 10'000, feeMinor); }
     static std::string payout() { return ShopBooks::row(9, "payout", {}, -9'700, 0, "po_1000001"); }
+    static std::string manyFees()
+    {
+        std::string rows;
+        for (int id = 10; id < 1'010; ++id)
+            rows += ShopBooks::row(id, "fee", {}, -1);
+        return rows;
+    }
 
 private Q_SLOTS:
     void init()
@@ -158,11 +165,37 @@ private Q_SLOTS:
 
     void aFileTooLargeForADryRunIsPreviewedFromItsPlan()
     {
-        std::string rows = charge(300) + ShopBooks::row(2, "dispute", m_paid, -2'000, 500, "du_1");
-        for (int id = 10; id < 1'010; ++id)
-            rows += ShopBooks::row(id, "fee", {}, -1);
+        const std::string rows = charge(300) + ShopBooks::row(2, "dispute", m_paid, -2'000, 500, "du_1") + manyFees();
         QCOMPARE(voidFile(m_shop->report(rows)), "executed"s);
         QCOMPARE(previewedEntries(), "clearing -3800, fees 1800, general 2000"s);
+    }
+
+    void aLargeFileWithFewCorrectionsHasAnExactPreview()
+    {
+        const std::string wrong = m_shop->report(charge(3'000) + manyFees());
+        m_shop->report(charge(300) + manyFees());
+        QCOMPARE(voidFile(wrong), "executed"s);
+        QCOMPARE(previewedEntries(), "clearing -2700, fees 2700"s);
+    }
+
+    void aPreviewSaysWhenItLacksCorrectedLines()
+    {
+        const std::string wrong = m_shop->report(charge(3'000) + manyFees());
+        m_shop->report(charge(300));
+        QCOMPARE(m_shop->act("void_settlement", wrong), "executed"s);
+        QCOMPARE(m_shop->previewed["warnings"_L1].toArray(), QJsonArray{u"lines_posted_afterwards"_s});
+        QCOMPARE(m_shop->system(), "clearing -9700, fees -300"s);
+    }
+
+    void aPreviewYieldsToAnImport()
+    {
+        const std::string file = m_shop->report(charge(300) + payout());
+        must(m_shop->importer.exec("begin; select from tekil.payout for no key update"));
+        const auto preview = m_shop->owner.exec("select tekil.preview_void(" + test::quoted(file) + ")");
+        must(m_shop->importer.exec("rollback"));
+        QVERIFY(!preview);
+        QVERIFY2(preview.error().detail.find("try again") != std::string::npos, preview.error().detail.c_str());
+        QCOMPARE(voidFile(file), "executed"s);
     }
 
     void aReadOnlySessionSeesTheRequestedEffect()

@@ -512,6 +512,8 @@ QString warningWords(const QString& code)
     if (code == u"payouts_matched_again"_s)
         return Words::tr(
             "Payouts of other files are matched again afterwards, and posted if their deposits still fit.");
+    if (code == u"lines_posted_afterwards"_s)
+        return Words::tr("Other files replace some of these lines. Their postings follow, and are not shown here.");
     if (code == u"fetch_again"_s)
         return Words::tr("These rows were fetched. They return only if you fetch their days again.");
     if (code == u"creates_debt"_s)

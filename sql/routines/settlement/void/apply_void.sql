@@ -10,7 +10,7 @@ create or replace function tekil.apply_void(file tekil.settlement_file, plan tek
     set jit = off
 as $$
 declare
-    is_small constant boolean := tekil.is_small_void(file);
+    is_small constant boolean := tekil.is_small_void(file, plan);
     outcomes jsonb;
     disputed uuid[];
     affected bigint[];

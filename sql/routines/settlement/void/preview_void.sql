@@ -30,7 +30,7 @@ begin
                    where l.kind in ('chargeback', 'chargeback_reversal') and l.payment_id is not null
                      and not exists (select from tekil.settlement_line o, tekil.told_elsewhere(o) e (file_id)
                                       where o.payment_id = l.payment_id and (o.kind, o.amount_minor) = (l.kind, l.amount_minor) and e.file_id = l.file_id));
-    if tekil.is_small_void(file) and not is_read_only then
+    if tekil.is_small_void(file, plan) and not is_read_only then
         select * into effect from tekil.dry_run_void(file);
     else
         select * into effect from tekil.forecast_void(plan, gone);
@@ -53,7 +53,7 @@ begin
         'arrivals', cardinality(plan.arrivals),
         'cases', effect.cases, 'outcomes', effect.outcomes));
     -- The console reads a request without write access. Approval and execution repeat the dry run.
-    if tekil.is_small_void(file) and is_read_only then
+    if tekil.is_small_void(file, plan) and is_read_only then
         select * into requested from tekil.action_request r
          where r.kind = 'void_settlement' and r.object_id = look.object_id and r.state in ('pending', 'sent_back', 'approved')
          order by r.updated_at desc limit 1;
@@ -67,9 +67,12 @@ begin
                              and not exists (select from tekil.settlement_repeat r where r.file_id = f.file_id)
                              and f.imported_at < (select v.applied_at from tekil.schema_version v where v.version = 58))
              then 'overlap_not_recorded' end,
-        case when tekil.is_small_void(file) then null
+        case when tekil.is_small_void(file, plan) then null
              when exists (select from tekil.payout p where p.payout_id = any (plan.reopened) and p.file_id <> file.file_id)
                   or cardinality(plan.arrivals) > 0 and cardinality(plan.summed_files) > 0 then 'payouts_matched_again' end,
+        case when tekil.is_small_void(file, plan) then null
+             when cardinality(plan.siblings) > 0 or exists (select from tekil.settlement_repeat r where r.line_id = any (plan.lines))
+             then 'lines_posted_afterwards' end,
         case when file.channel = 'provider' then 'fetch_again' end], null));
     return look;
 end
