@@ -71,6 +71,22 @@ private Q_SLOTS:
         QCOMPARE(shop.balance() + shop.books.openCases() + shop.books.failedChecks(), "10.00 0.00 10.00");
     }
 
+    void aWalletPurchaseCanBeRefundedAfterItsTopUpWasPaidOut()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.beOwnShop();
+        shop.books.sql("insert into tekil.provider (name, kind, can_idempotent, can_inquiry) values ('wallets', "
+                       "'internal', true, true)");
+        shop.sell("top-up", 5'000, R"(,"creditAccountId":)" + shop.wallet);
+        const auto purchase = tekil.accepted(
+            tekil.payment("K", R"("invoiceId":"a","provider":"wallets","amount":"50.00","accountId":)" + shop.wallet));
+        tekil.finish(purchase, {.proof = providers::Proof::Captured, .reference = "a"});
+        shop.report({{"charge", 5'000, 0, "pi_top-up"}, {"payout", -5'000, 0, "po_550011"}});
+        QCOMPARE(shop.refund(purchase, 2'000, "re_1"), "Completed");
+        QCOMPARE(shop.balance() + " " + shop.balance(shop.wallet), "0.00 20.00 0.00 20.00 0.00 20.00");
+    }
+
     void moneyThatIsWithdrawnAndPaidOutTooHasACaseAtOnce()
     {
         Treasury tekil;
