@@ -5,7 +5,7 @@
 namespace tekil::test::simulation {
 
 Settlement::Settlement(Treasury& tekil, std::uint64_t seed)
-    : m_books(tekil.books), m_dice(seed), m_expected(systemBalances())
+    : m_books(tekil.books), m_dice(seed), m_isLimitedShop(m_isOwnShop && seed % 2 == 0), m_expected(systemBalances())
 {
     m_merchants.push_back({CardShop(tekil, m_dice.percent(50) ? "stripe" : "generic")});
     if (m_isOwnShop)
@@ -15,9 +15,14 @@ Settlement::Settlement(Treasury& tekil, std::uint64_t seed)
     for (const Merchant& merchant : m_merchants)
         if (m_isPlatform)
             merchant.shop.bePlatform();
+    if (m_isLimitedShop)
+        first().set("merchant", first().name, R"("settledOnly":true)");
     if (m_isShared)
         first().set("provider", first().provider, R"("otherTraffic":"expected")");
-    note((m_isOwnShop ? "own shop"s : m_isPlatform ? "platform"s : "default"s) + (m_isShared ? ", shared" : ""));
+    note((m_isOwnShop    ? "own shop"s
+          : m_isPlatform ? "platform"s
+                         : "default"s)
+         + (m_isShared ? ", shared" : "") + (m_isLimitedShop ? ", settled only" : ""));
 }
 
 Settlement::Line& Settlement::list(const BalanceRow& row)
@@ -79,6 +84,9 @@ void Settlement::withdraw()
     note("merchant: withdrawal of " + std::to_string(minor) + (isMoved ? " after a transfer is " : " is ") + status);
     if (status != "Completed")
         return;
+    if (m_isLimitedShop)
+        throw Violation("money that the provider pays out was withdrawn");
+    m_hasWithdrawn = true;
     merchant.balance -= minor;
     merchant.mostSettled -= minor;
     if (m_isPlatform && merchant.mostSettled < 0)
@@ -236,6 +244,12 @@ void Settlement::check()
                                    "left join tekil.debt using (account_id) where account_id in ("
                                    + merchant.shop.collection + ", " + merchant.shop.wallet + ")")),
             merchant.balance + (m_isOwnShop ? m_foreign : 0));
+    // A shop owes what it withdrew before the provider paid it out, and that debt may have its case already.
+    const std::string debt = "debt "
+                             + m_books.sql("select max(owed_minor) from tekil.debt where account_id = "
+                                           + first().collection);
+    if (m_isOwnShop && m_hasWithdrawn && m_books.openCases() == debt)
+        note("operators: write-off is " + m_books.act("write_off", m_books.caseOf("debt")));
     const std::string left = m_books.openCases()
                              + m_books.sql(
                                  "select string_agg(kind, ' ') from tekil.clearing_item where kind <> 'reported'")

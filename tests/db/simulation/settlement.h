@@ -65,6 +65,8 @@ private:
     Dice m_dice;
     const int m_setup = m_dice.below(3);
     const bool m_isOwnShop = m_setup == 1, m_isPlatform = m_setup == 2, m_isShared = m_dice.percent(50);
+    const bool m_isLimitedShop; // an own shop that may withdraw only settled money
+    bool m_hasWithdrawn = false;
     const std::string m_bank = m_isOwnShop ? "merchant_bank" : "bank";
     std::deque<Merchant> m_merchants;
     std::vector<Sale> m_sales;

@@ -103,7 +103,7 @@ private Q_SLOTS:
         QVERIFY(seeds < 1'000 || missed.isEmpty());
     }
 
-    void everySeedEndsAsTheBankDid() { QCOMPARE(runSeeds<Settlement>(u"1-8"_s).failures, 0); }
+    void everySeedEndsAsTheBankDid() { QCOMPARE(runSeeds<Settlement>(u"1-10"_s).failures, 0); }
 
     void aSeedRepeats()
     {
