@@ -22,6 +22,8 @@ using http::RetryAdvice;
 
 namespace {
 
+constexpr std::string_view kPanelCancel = "/panel/cancel/"; // followed by the payment's operation id
+
 Response lateAnswer()
 {
     return http::problem(409, "send-before-passed", "The instant in Send-Before has passed",
@@ -46,6 +48,7 @@ struct Bank::Impl : BankCore {
     std::optional<Response> intercept(const BankOperation& operation, std::int64_t sendBeforeUs);
     Response inquiry(BankKind kind, const std::string& operationId);
     Response sendBack(const std::string& withdrawal);
+    Response cancelHold(const std::string& payment);
     Result<void> follow(std::string_view json);
     Response script(const std::string& json);
     Response ledgerAnswer(const Request& request);
@@ -75,10 +78,12 @@ void Bank::Impl::route(const Request& request, const Responder& responder)
                         || path == "/settlement/stripe" || path == "/settlement/iyzico";
     if (path.starts_with("/v1/"))
         stripe.route(request, responder);
-    else if (path.starts_with("/payment/") || path.starts_with("/v2/"))
+    else if (path.starts_with("/payment/") || path.starts_with("/v2/") || path.starts_with("/cardstorage/"))
         routeIyzico(*this, request, responder);
     else if (path.starts_with(kPagePath))
         responder.answer(servePage(*this, request));
+    else if (isPost && path.starts_with(kPanelCancel))
+        responder.answer(cancelHold(path.substr(kPanelCancel.size())));
     else if (kind && !isAuthorized(request))
         responder.answer(http::problem(ProblemType::Unauthorized, "Send the script's secret as a Bearer token."));
     else if (!isPosted && !isRead)
@@ -160,6 +165,15 @@ Response Bank::Impl::sendBack(const std::string& withdrawal)
     const std::lock_guard lock(mutex);
     if (!returnWithdrawal(withdrawal, wallClockUs()))
         return http::problem(ProblemType::NotFound, "No paid withdrawal has this operation id.");
+    return http::jsonResponse(200, "{}");
+}
+
+Response Bank::Impl::cancelHold(const std::string& payment)
+{
+    const std::lock_guard lock(mutex);
+    const BankEntry* entry = books.ofPayment(payment);
+    if (!entry || !cancelInPanel(*entry))
+        return http::problem(ProblemType::NotFound, "No open hold has this operation id.");
     return http::jsonResponse(200, "{}");
 }
 

@@ -35,7 +35,7 @@ std::string_view conflictOf(const BankOperation& operation, const BankEntry& pay
     case BankStatus::Awaiting: return isCapture ? "not_authorized" : "";
     case BankStatus::Authorized: break;
     }
-    return isCapture && operation.amountMinor > payment.operation.amountMinor ? "exceeds_authorization" : "";
+    return isCapture && operation.amountMinor > payment.shownMinor() ? "exceeds_authorization" : "";
 }
 
 // The charge that it is or gives back, in its currency: a code has three letters, so no two of these are alike.
@@ -106,6 +106,11 @@ std::size_t BankEntry::number() const
 bool BankEntry::hasSavedMethod() const
 {
     return operation.page.savesMethod && (status == BankStatus::Booked || status == BankStatus::Authorized);
+}
+
+std::string BankEntry::savedCustomer() const
+{
+    return operation.page.customer.empty() ? "cus_saved_" + std::to_string(number()) : operation.page.customer;
 }
 
 std::string_view statusOf(const BankEntry& entry)
@@ -185,12 +190,18 @@ BankEntry* BankBooks::ofPayment(const std::string& operationId) const
     return known == m_payments.end() ? nullptr : known->second;
 }
 
+// One operation can have several pages, if it was sent under several keys.
+BankEntry* BankBooks::targetOf(const BankOperation& operation) const
+{
+    return operation.page.token.empty() ? ofPayment(operation.originalOperationId) : ofPage(operation.page.token);
+}
+
 std::string_view BankBooks::reasonToDecline(const BankOperation& operation, std::int64_t atUs) const
 {
     if (isPayment(operation.kind) || operation.kind == BankKind::Withdrawal)
-        return "";
+        return operation.cardDeclineCode;
     if (endsHold(operation.kind)) {
-        const BankEntry* payment = ofPayment(operation.originalOperationId);
+        const BankEntry* payment = targetOf(operation);
         return payment && payment->operation.currency == operation.currency ? conflictOf(operation, *payment, atUs)
                                                                             : "unknown_authorization";
     }
@@ -230,7 +241,7 @@ BankEntry& BankBooks::add(BankEntry entry)
     if (isPayment(operation.kind))
         m_payments.try_emplace(operation.operationId, &kept);
     else
-        kept.payment = ofPayment(operation.originalOperationId);
+        kept.payment = targetOf(operation);
     if (kept.payment)
         kept.merchantReference = kept.payment->merchantReference;
     if (operation.kind == BankKind::Refund && kept.status != BankStatus::Declined)
@@ -275,7 +286,9 @@ bool BankBooks::restore(BankEntry entry)
     BankEntry* known = ofReference(line.reference);
     if (known && known->status == BankStatus::Booked && line.returnedAtUs > 0)
         return std::exchange(known->returnedAtUs, line.returnedAtUs) == 0;
-    if (known && (line.status == BankStatus::Pending || (known->status != BankStatus::Pending && !known->isOpen())))
+    if (known
+        && ((line.status == BankStatus::Pending && !line.isDebit)
+            || (known->status != BankStatus::Pending && !known->isOpen())))
         return false;
     if (!known) {
         const bool isDeclined = line.status == BankStatus::Declined;
@@ -288,6 +301,9 @@ bool BankBooks::restore(BankEntry entry)
         known = &add(std::move(entry));
     }
     known->declineCode = line.declineCode;
+    known->instalments = line.instalments;
+    known->bookedMinor = line.bookedMinor;
+    known->isDebit = line.isDebit;
     if (line.isOpen())
         open(*known, line.status, line.untilUs);
     else if (line.status != BankStatus::Booked)
@@ -301,18 +317,20 @@ bool BankBooks::restore(BankEntry entry)
 
 void BankBooks::execute(BankEntry& entry, std::int64_t atUs)
 {
+    const std::int64_t pageEndUs = entry.operation.page.expiresAtUs;
     switch (entry.operation.kind) {
     case BankKind::Charge:
     case BankKind::Withdrawal:
     case BankKind::Refund: return book(entry, atUs);
     case BankKind::Authorization: return open(entry, BankStatus::Authorized, after(atUs, holdLifetime));
-    case BankKind::Checkout: return open(entry, BankStatus::Awaiting, after(atUs, pageLifetime));
+    case BankKind::Checkout:
+        return open(entry, BankStatus::Awaiting, pageEndUs > 0 ? pageEndUs : after(atUs, pageLifetime));
     case BankKind::Capture:
     case BankKind::Cancellation: return endHold(entry, atUs);
     }
 }
 
-bool BankBooks::actAsCustomer(BankEntry& checkout, CustomerAction action)
+bool BankBooks::actAsCustomer(BankEntry& checkout, CustomerAction action, std::int64_t instalments)
 {
     const std::int64_t now = wallClockUs();
     if (checkout.statusAt(now) != BankStatus::Awaiting)
@@ -324,10 +342,38 @@ bool BankBooks::actAsCustomer(BankEntry& checkout, CustomerAction action)
         ++counts.declined;
         if (page.dialect == BankDialect::Generic)
             checkout.status = BankStatus::Declined;
-    } else if (page.isManual) {
+        return true;
+    }
+    checkout.instalments = instalments;
+    checkout.bookedMinor += checkout.surchargeMinor();
+    if (page.isManual)
         open(checkout, BankStatus::Authorized, after(now, holdLifetime));
-    } else {
+    else
         book(checkout, now);
+    return true;
+}
+
+bool BankBooks::startDebit(BankEntry& checkout)
+{
+    if (!checkout.operation.page.takesDebit || checkout.statusAt(wallClockUs()) != BankStatus::Awaiting)
+        return false;
+    checkout.declineCode.clear();
+    checkout.isDebit = true;
+    checkout.status = BankStatus::Pending;
+    ++counts.pending;
+    return true;
+}
+
+bool BankBooks::endDebit(BankEntry& checkout, bool isPaid)
+{
+    if (!checkout.isDebit || checkout.status != BankStatus::Pending)
+        return false;
+    if (isPaid) {
+        book(checkout, wallClockUs());
+    } else {
+        checkout.status = BankStatus::Declined;
+        checkout.declineCode = "insufficient_funds";
+        ++counts.declined;
     }
     return true;
 }
@@ -353,7 +399,7 @@ void BankBooks::endHold(BankEntry& entry, std::int64_t atUs)
     }
     entry.status = BankStatus::Booked;
     entry.bookedAtUs = atUs;
-    BankEntry& payment = *ofPayment(entry.operation.originalOperationId);
+    BankEntry& payment = *targetOf(entry.operation);
     if (entry.operation.kind == BankKind::Cancellation) {
         payment.status = BankStatus::Canceled;
         ++counts.cancellations;

@@ -38,19 +38,24 @@ struct BankEntry {
     std::int64_t capturedMinor = 0; // of a hold, as responses say
     bool hasHeld = false; // it is or was Authorized
     BankEntry* payment = nullptr; // that it acts on, if there is one
+    std::int64_t instalments = 1; // as the customer chose
+    bool isDebit = false; // its page was submitted with a direct debit, which is Pending until it clears or fails
 
     std::size_t number() const; // its place among all entries, from 1
     // Captured money is booked on its payment's entry.
     bool isInBooks() const { return status == BankStatus::Booked && bookedMinor > 0 && !endsHold(operation.kind); }
     bool isOpen() const { return status == BankStatus::Awaiting || status == BankStatus::Authorized; } // or expired
     BankStatus statusAt(std::int64_t atUs) const { return isOpen() && atUs >= untilUs ? BankStatus::Expired : status; }
-    std::int64_t shownMinor() const { return capturedMinor > 0 ? capturedMinor : operation.amountMinor; }
+    // Instalments cost the customer 1% each.
+    std::int64_t surchargeMinor() const { return instalments > 1 ? operation.amountMinor / 100 * instalments : 0; }
+    std::int64_t priceMinor() const { return capturedMinor > 0 ? capturedMinor : operation.amountMinor; }
+    std::int64_t shownMinor() const { return priceMinor() + (capturedMinor > 0 ? 0 : surchargeMinor()); }
     std::string_view bookingType() const { return isPayment(operation.kind) ? "charge" : nameOf(operation.kind); }
-    bool isPaid() const { return status == BankStatus::Booked || hasHeld; } // of a page
+    bool isPaid() const { return status == BankStatus::Booked || hasHeld || isDebit; } // of a page
     bool isAttempted() const { return operation.kind != BankKind::Checkout || isPaid() || !declineCode.empty(); }
     bool hasSavedMethod() const;
     std::string savedToken() const { return "pm_saved_" + std::to_string(number()); }
-    std::string savedCustomer() const { return "cus_saved_" + std::to_string(number()); }
+    std::string savedCustomer() const;
 };
 
 // The generic protocol's status and object, as they are now.
@@ -72,7 +77,10 @@ public:
     // amount does not allow is declined whatever the rule says. References to entries stay valid.
     BankEntry& take(const BankOperation& operation, const BankRule& rule, std::int64_t atUs = wallClockUs());
     void execute(BankEntry& entry, std::int64_t atUs = wallClockUs()); // a pending entry
-    bool actAsCustomer(BankEntry& checkout, CustomerAction action); // false: its page is not open
+    // False: its page is not open.
+    bool actAsCustomer(BankEntry& checkout, CustomerAction action, std::int64_t instalments);
+    bool startDebit(BankEntry& checkout); // false: its page is not open, or takes no debit
+    bool endDebit(BankEntry& checkout, bool isPaid); // false: it has no pending debit
     BankEntry* returnWithdrawal(const std::string& operationId, std::int64_t atUs); // nullptr unless it was paid
     // Enters what was taken up before the bank's last end, in the order in which it happened: first as it was taken up,
     // and again with each later change. False: it cannot follow what is there.
@@ -94,6 +102,7 @@ public:
 
 private:
     std::string_view reasonToDecline(const BankOperation& operation, std::int64_t atUs) const; // "": none
+    BankEntry* targetOf(const BankOperation& operation) const; // the payment that it acts on, or nullptr
     std::string nextReference() const;
     BankEntry* ofReference(const std::string& reference);
     BankEntry& add(BankEntry entry);

@@ -83,13 +83,45 @@ void BankCore::scheduleEffects(BankEntry& entry, const BankRule& rule, std::uint
         m_loop.after(std::chrono::milliseconds(rule.captureAfterMs), std::move(capture));
 }
 
-bool BankCore::actAsCustomer(BankEntry& checkout, CustomerAction action)
+bool BankCore::actAsCustomer(BankEntry& checkout, CustomerAction action, std::int64_t instalments)
 {
-    if (!books.actAsCustomer(checkout, action))
+    return publishIf(books.actAsCustomer(checkout, action, instalments), checkout);
+}
+
+bool BankCore::startDebit(BankEntry& checkout)
+{
+    return publishIf(books.startDebit(checkout), checkout);
+}
+
+bool BankCore::endDebit(BankEntry& checkout, bool isPaid)
+{
+    return publishIf(books.endDebit(checkout, isPaid), checkout);
+}
+
+bool BankCore::cancelInPanel(const BankEntry& payment)
+{
+    if (payment.statusAt(wallClockUs()) != BankStatus::Authorized)
         return false;
-    record(checkout);
-    announce(checkout);
+    const std::string id = "panel-" + std::to_string(payment.number());
+    record(books.take({.kind = BankKind::Cancellation,
+                       .idempotencyKey = id,
+                       .operationId = id,
+                       .originalOperationId = payment.operation.operationId,
+                       .merchantReference = {},
+                       .amountMinor = payment.shownMinor(),
+                       .currency = payment.operation.currency},
+                      {}));
+    announce(payment);
     return true;
+}
+
+bool BankCore::publishIf(bool hasChanged, const BankEntry& entry)
+{
+    if (hasChanged) {
+        record(entry);
+        announce(entry);
+    }
+    return hasChanged;
 }
 
 bool BankCore::expire(BankEntry& payment)
@@ -105,11 +137,7 @@ bool BankCore::expire(BankEntry& payment)
 bool BankCore::returnWithdrawal(const std::string& operationId, std::int64_t atUs)
 {
     const BankEntry* entry = books.returnWithdrawal(operationId, atUs);
-    if (entry != nullptr) {
-        record(*entry);
-        announce(*entry);
-    }
-    return entry != nullptr;
+    return entry != nullptr && publishIf(true, *entry);
 }
 
 void BankCore::record(const BankEntry& entry)

@@ -31,9 +31,13 @@ public:
     std::size_t release();
     void discardHolds(); // they keep the bank alive; takes the lock itself
     // Under the lock. See the same functions of Bank.
-    bool actAsCustomer(BankEntry& checkout, CustomerAction action);
+    bool actAsCustomer(BankEntry& checkout, CustomerAction action, std::int64_t instalments = 1);
     bool expire(BankEntry& payment);
     bool returnWithdrawal(const std::string& operationId, std::int64_t atUs);
+    // Under the lock. False if the payment's state does not allow it.
+    bool startDebit(BankEntry& checkout);
+    bool endDebit(BankEntry& checkout, bool isPaid);
+    bool cancelInPanel(const BankEntry& payment);
     http::Loop& loop() { return m_loop; }
 
     std::mutex mutex; // of all that follows, and of the dialects' own state
@@ -49,7 +53,8 @@ private:
     void proceed(const BankCall& call, const BankRule& rule, std::uint64_t epoch, const http::Responder& responder);
     http::Response book(const BankCall& call, const BankRule& rule, std::uint64_t epoch);
     void scheduleEffects(BankEntry& entry, const BankRule& rule, std::uint64_t epoch); // under the lock
-    // These three run under the lock.
+    // These four run under the lock.
+    bool publishIf(bool hasChanged, const BankEntry& entry);
     void record(const BankEntry& entry);
     void announce(const BankEntry& entry);
     void announceExpiry(const BankEntry& payment);

@@ -25,6 +25,14 @@ std::optional<Enum> enumOf(const std::array<std::string_view, Count>& names, std
     return place < Count ? std::optional(static_cast<Enum>(place)) : std::nullopt;
 }
 
+std::string numbersJson(const std::vector<std::int64_t>& numbers)
+{
+    std::string items;
+    for (const std::int64_t number : numbers)
+        items.append(items.empty() ? "" : ",").append(std::to_string(number));
+    return "[" + items + "]";
+}
+
 std::string pageJson(const BankPage& page)
 {
     JsonWriter json;
@@ -32,6 +40,8 @@ std::string pageJson(const BankPage& page)
     json.member("returnUrl", page.returnUrl)
         .boolean("savesMethod", page.savesMethod)
         .boolean("isManual", page.isManual);
+    json.boolean("takesDebit", page.takesDebit).member("cancelUrl", page.cancelUrl).member("customer", page.customer);
+    json.raw("instalments", numbersJson(page.instalments));
     return json.member("dialect", kDialects.at(static_cast<std::size_t>(page.dialect))).take();
 }
 
@@ -43,7 +53,11 @@ BankPage pageOf(const JsonValue& json)
             .returnUrl = json.at("returnUrl").text,
             .savesMethod = json.at("savesMethod").boolean,
             .isManual = json.at("isManual").boolean,
-            .dialect = enumOf<BankDialect>(kDialects, json.textOf("dialect")).value_or(BankDialect::Generic)};
+            .dialect = enumOf<BankDialect>(kDialects, json.textOf("dialect")).value_or(BankDialect::Generic),
+            .takesDebit = json.at("takesDebit").boolean,
+            .cancelUrl = json.at("cancelUrl").text,
+            .customer = json.at("customer").text,
+            .instalments = positiveNumbersOf(json.at("instalments"))};
 }
 
 std::string lineOf(const BankEntry& entry)
@@ -67,7 +81,11 @@ std::string lineOf(const BankEntry& entry)
         json.number("untilUs", entry.untilUs);
     if (operation.kind == BankKind::Withdrawal)
         json.member("destination", operation.destination).number("returnedAtUs", entry.returnedAtUs);
+    if (operation.itemsMinor.size() > 1)
+        json.raw("itemsMinor", numbersJson(operation.itemsMinor));
     if (operation.kind == BankKind::Checkout)
+        json.number("instalments", entry.instalments).boolean("isDebit", entry.isDebit);
+    if (operation.kind == BankKind::Checkout || !operation.page.token.empty())
         json.raw("page", pageJson(operation.page));
     return json.take();
 }
@@ -123,7 +141,8 @@ std::optional<BankEntry> entryOf(std::string_view text)
                                   .merchantReference = read.text("merchantReference"),
                                   .amountMinor = read.number("amountMinor"),
                                   .currency = *currency,
-                                  .page = pageOf(line->at("page"))},
+                                  .page = pageOf(line->at("page")),
+                                  .itemsMinor = positiveNumbersOf(line->at("itemsMinor"))},
                     .reference = read.text("reference"),
                     .merchantReference = {},
                     .status = *status,
@@ -135,6 +154,9 @@ std::optional<BankEntry> entryOf(std::string_view text)
                     .hiddenUntil = {}};
     if (entry.isOpen())
         entry.untilUs = read.number("untilUs");
+    if (line->find("instalments"))
+        entry.instalments = read.number("instalments");
+    entry.isDebit = line->at("isDebit").boolean;
     if (*kind == BankKind::Withdrawal) {
         entry.operation.destination = read.text("destination");
         entry.returnedAtUs = read.number("returnedAtUs");

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace tekil::sandbox {
 
@@ -48,6 +49,12 @@ struct BankPage {
     bool savesMethod = false;
     bool isManual = false; // it only authorizes
     BankDialect dialect = BankDialect::Generic; // in the others, a declined card leaves the page open
+    bool takesDebit = false; // SEPA Direct Debit
+    std::string cancelUrl = {};
+    std::string customer = {}; // a returning customer, who keeps this id
+    std::int64_t expiresAtUs = 0; // 0: after the bank's page lifetime
+    std::vector<std::int64_t> instalments = {}; // the counts on offer
+    std::string request = {}; // the body that opened it, for tests; not kept across a restart
 };
 
 struct BankOperation {
@@ -58,8 +65,10 @@ struct BankOperation {
     std::string merchantReference;   // a payment's invoice; in Stripe's dialect its intent, in iyzico's "iyzico"
     std::int64_t amountMinor = 0;    // above zero
     Currency currency;
-    BankPage page = {};
+    BankPage page = {}; // of a capture or cancellation, at most the token of the page that it acts on
     std::string destination = {}; // of a withdrawal
+    std::vector<std::int64_t> itemsMinor = {}; // the prices in an iyzico basket
+    std::string cardDeclineCode = {}; // of a test card that is always declined
 };
 
 // The same but for its key.

@@ -75,12 +75,25 @@ std::string summaryOf(const BankOperation& checkout)
            + (label.empty() ? "" : "<dt>Reference</dt><dd id='reference'>" + escaped(label) + "</dd>") + "</dl>";
 }
 
-std::string form(const BankPage& page, std::initializer_list<std::pair<const char*, const char*>> buttons)
+using Buttons = std::vector<std::pair<std::string, std::string>>; // id and label
+
+std::string instalmentsButton(std::int64_t count)
+{
+    return "instalments-" + std::to_string(count);
+}
+
+std::string form(const BankPage& page, const Buttons& buttons)
 {
     std::string html = "<form method='post' action='" + page.token + "'><input type='hidden' name='token' value='"
                        + page.token + "'>";
     for (const auto& [id, label] : buttons)
-        html += std::string("<button name='action' id='") + id + "' value='" + id + "'>" + label + "</button>";
+        html.append("<button name='action' id='")
+            .append(id)
+            .append("' value='")
+            .append(id)
+            .append("'>")
+            .append(label)
+            .append("</button>");
     return html + "</form>";
 }
 
@@ -94,7 +107,16 @@ Response paymentPage(const BankEntry& checkout)
         content += "<p>The amount is held now and charged later.</p>";
     if (page.savesMethod)
         content += "<p>The test card is saved for later payments.</p>";
-    content += form(page, {{"approve", "Approve"}, {"secure", "Pay with 3-D Secure"}, {"decline", "Decline"}});
+    Buttons buttons{{"approve", "Approve"}, {"secure", "Pay with 3-D Secure"}};
+    for (const std::int64_t count : page.instalments)
+        if (count > 1)
+            buttons.emplace_back(instalmentsButton(count), "Pay in " + std::to_string(count) + " instalments");
+    if (page.takesDebit)
+        buttons.emplace_back("debit", "Pay by SEPA Direct Debit");
+    buttons.emplace_back("decline", "Decline");
+    if (!page.cancelUrl.empty())
+        buttons.emplace_back("back", "Back to the shop");
+    content += form(page, buttons);
     return document(200, "Pay with a test card", content);
 }
 
@@ -122,6 +144,10 @@ const char* titleOf(BankStatus status)
 Response closedPage(int status, const BankEntry& checkout)
 {
     const BankPage& page = checkout.operation.page;
+    if (checkout.isDebit && checkout.status == BankStatus::Pending)
+        return document(status, "This debit is pending",
+                        summaryOf(checkout.operation)
+                            + form(page, {{"clear", "Clear the debit"}, {"bounce", "Fail the debit"}}));
     return document(status, titleOf(checkout.statusAt(wallClockUs())),
                     summaryOf(checkout.operation) + "<a id='return' href='" + escaped(page.returnUrl)
                         + "'>Return to the shop</a>");
@@ -146,10 +172,18 @@ Response submit(BankCore& bank, BankEntry& checkout, std::string_view button)
     const BankPage& page = checkout.operation.page;
     if (button == "secure")
         return redirect(303, page.token + "?step=challenge");
-    const auto action = actionOf(button);
+    if (button == "back" && !page.cancelUrl.empty())
+        return redirect(303, page.cancelUrl);
+    if (button == "debit" && page.takesDebit)
+        return bank.startDebit(checkout) ? redirect(303, page.returnUrl) : closedPage(409, checkout);
+    if (button == "clear" || button == "bounce")
+        return closedPage(bank.endDebit(checkout, button == "clear") ? 200 : 409, checkout);
+    const auto count = std::ranges::find(page.instalments, button, instalmentsButton);
+    const bool hasCount = count != page.instalments.end();
+    const auto action = hasCount ? CustomerAction::Approve : actionOf(button);
     if (!action)
-        return document(400, "Unknown action", "<p>Send action=approve, decline, secure, pass or fail.</p>");
-    if (!bank.actAsCustomer(checkout, *action))
+        return document(400, "Unknown action", "<p>Send the id of one of the page's buttons as the action.</p>");
+    if (!bank.actAsCustomer(checkout, *action, hasCount ? *count : 1))
         return closedPage(409, checkout);
     if (page.dialect == BankDialect::Stripe && checkout.status == BankStatus::Awaiting)
         return redirect(303, page.token);
@@ -161,13 +195,16 @@ Response submit(BankCore& bank, BankEntry& checkout, std::string_view button)
 
 Result<BankPage> openPage(BankPage page, const http::Request& request, std::string_view tokenPrefix)
 {
-    const std::string& url = page.returnUrl;
-    if ((!url.starts_with("https://") && !url.starts_with("http://"))
-        || std::ranges::any_of(url, [](unsigned char c) { return c <= ' '; }))
+    const auto isWebUrl = [](const std::string& url) {
+        return (url.starts_with("https://") || url.starts_with("http://"))
+               && std::ranges::none_of(url, [](unsigned char c) { return c <= ' '; });
+    };
+    if (!isWebUrl(page.returnUrl) || (!page.cancelUrl.empty() && !isWebUrl(page.cancelUrl)))
         return Error{ErrorCode::RequestInvalid, "member \"returnUrl\" must be an absolute HTTP or HTTPS URL"};
     const std::string* host = request.headers.find("Host");
     page.token = std::string(tokenPrefix) + hex(randomToken(12));
     page.url = "http://" + (host ? *host : "localhost") + std::string(kPagePath) + page.token;
+    page.request = request.body;
     return page;
 }
 
@@ -179,6 +216,10 @@ Response servePage(BankCore& bank, const http::Request& request)
         return document(404, "There is no such payment", "<p>Check the link, or start again at the shop.</p>");
     if (request.method == "POST")
         return submit(bank, *checkout, valueOf(formOf(request), "action"));
+    if (valueOf(request.query, "step") == "request")
+        return {200,
+                {{"Content-Type", "text/plain; charset=utf-8"}, {"X-Content-Type-Options", "nosniff"}},
+                checkout->operation.page.request};
     if (checkout->statusAt(wallClockUs()) != BankStatus::Awaiting)
         return closedPage(200, *checkout);
     return valueOf(request.query, "step") == "challenge" ? challengePage(checkout->operation) : paymentPage(*checkout);

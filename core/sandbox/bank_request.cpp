@@ -5,6 +5,7 @@
 #include "core/base/json.h"
 #include "core/base/money.h"
 #include "core/sandbox/bank_page.h"
+#include "core/sandbox/test_cards.h"
 
 #include <algorithm>
 #include <array>
@@ -123,6 +124,15 @@ std::string valueOf(const http::Query& fields, std::string_view name)
     return found == fields.end() ? std::string() : found->second;
 }
 
+std::vector<std::int64_t> positiveNumbersOf(const JsonValue& array)
+{
+    std::vector<std::int64_t> numbers;
+    for (const JsonValue& item : array.items)
+        if (const auto number = minorFromDecimal(item.text, 0); number && *number > 0)
+            numbers.push_back(*number);
+    return numbers;
+}
+
 bool samePayload(const BankOperation& a, const BankOperation& b)
 {
     return a.kind == b.kind && a.operationId == b.operationId && a.originalOperationId == b.originalOperationId
@@ -175,7 +185,8 @@ Result<BankOperation> readOperation(const http::Request& request, BankKind kind)
                          .amountMinor = amount->minor(),
                          .currency = amount->currency(),
                          .page = *page,
-                         .destination = *destination};
+                         .destination = *destination,
+                         .cardDeclineCode = declineCodeOfCard(body->at("paymentMethod").textOf("token"))};
 }
 
 Result<std::int64_t> readSendBefore(const http::Request& request)

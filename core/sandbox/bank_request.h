@@ -1,6 +1,7 @@
 // Reads what the simulated bank is sent, exactly: a doubtful request is refused by name and books nothing.
 #pragma once
 
+#include "core/base/json.h"
 #include "core/base/result.h"
 #include "core/http/message.h"
 #include "core/sandbox/bank_operation.h"
@@ -14,6 +15,7 @@ namespace tekil::sandbox {
 
 http::Query formOf(const http::Request& request); // its form-encoded body; empty if that is malformed
 std::string valueOf(const http::Query& fields, std::string_view name); // the first; empty if there is none
+std::vector<std::int64_t> positiveNumbersOf(const JsonValue& array); // leaves out any other item
 
 // A POST of the generic protocol. KeyMissing, KeyInvalid, RequestInvalid, AmountInvalid, CurrencyInvalid.
 Result<BankOperation> readOperation(const http::Request& request, BankKind kind);

@@ -267,6 +267,7 @@ Result<BankScript> BankScript::fromJson(std::string_view json)
     script.seed = static_cast<std::uint64_t>(top.integer("seed", 0, kLargestSeed).value_or(1));
     script.idempotent = top.boolean("idempotent").value_or(true);
     script.inquiry = top.boolean("inquiry").value_or(true);
+    script.managedPayments = top.boolean("managedPayments").value_or(false);
     script.forgetKeys = top.boolean("forgetKeys").value_or(false);
     constexpr std::int64_t kLongestMemoryMs = 86'400'000;
     if (const auto after = top.integer("forgetKeysAfterMs", 0, kLongestMemoryMs))

@@ -72,6 +72,7 @@ struct BankScript {
     std::uint64_t seed = 1;
     bool idempotent = true;
     bool inquiry = true;
+    bool managedPayments = false; // the Stripe account has them by default
     bool forgetKeys = false; // those that are known when the script is set
     std::optional<std::chrono::milliseconds> forgetKeysAfter;
     std::optional<std::chrono::milliseconds> pageLifetime, holdLifetime; // in place of the bank's options

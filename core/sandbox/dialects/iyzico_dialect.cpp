@@ -5,7 +5,11 @@
 #include "core/base/json.h"
 #include "core/base/money.h"
 #include "core/sandbox/bank_page.h"
+#include "core/sandbox/dialects/iyzico_basket.h"
 #include "core/sandbox/dialects/reports.h"
+#include "core/sandbox/test_cards.h"
+
+#include <algorithm>
 
 namespace tekil::sandbox {
 
@@ -43,9 +47,9 @@ Response scriptedFailure(int status, std::string_view code, std::string_view con
 }
 
 // A number with eight decimals.
-std::string priceOf(const BankEntry& entry)
+std::string priceOf(std::int64_t minor)
 {
-    return decimalFromMinor(entry.shownMinor(), 2) + "000000";
+    return decimalFromMinor(minor, 2) + "000000";
 }
 
 // A script's own numeric code, or the nearest of iyzico's.
@@ -53,12 +57,14 @@ std::string codeOf(const BankEntry& entry)
 {
     if (entry.declineCode.find_first_not_of("0123456789") == std::string::npos)
         return entry.declineCode;
+    if (entry.declineCode == "already_canceled")
+        return "5088";
     return entry.declineCode == "insufficient_funds" ? "10051" : "10005";
 }
 
-std::string signedPriceOf(const BankEntry& entry)
+std::string signedPriceOf(std::int64_t minor)
 {
-    std::string price = priceOf(entry);
+    std::string price = priceOf(minor);
     price.erase(price.find_last_not_of('0') + 1);
     return price.ends_with('.') ? price.substr(0, price.size() - 1) : price;
 }
@@ -72,17 +78,27 @@ std::string signatureOf(const BankScript& script, std::initializer_list<std::str
     return hex(hmacSha256(secret.substr(secret.find(':') + 1), text.substr(1)));
 }
 
-JsonWriter unsignedPayment(const BankEntry& entry, std::string_view conversationId)
+std::string itemsJson(const BankEntry& entry)
 {
-    JsonWriter json = start("success", conversationId);
+    std::string items;
+    for (const ItemTransaction& item : itemTransactionsOf(entry, entry.shownMinor())) {
+        JsonWriter json;
+        json.member("paymentTransactionId", item.id).raw("price", priceOf(item.priceMinor));
+        items.append(items.empty() ? "" : ",").append(json.raw("paidPrice", priceOf(item.paidMinor)).take());
+    }
+    return "[" + items + "]";
+}
+
+JsonWriter unsignedPayment(const BankEntry& entry, std::string_view conversationId, std::string_view status = "success")
+{
+    JsonWriter json = start(status, conversationId);
     json.member("paymentId", std::to_string(entry.number())).member("basketId", entry.operation.operationId);
-    json.raw("price", priceOf(entry))
-        .raw("paidPrice", priceOf(entry))
+    json.raw("price", priceOf(entry.priceMinor()))
+        .raw("paidPrice", priceOf(entry.shownMinor()))
         .member("currency", entry.operation.currency.code());
     json.member("binNumber", "552879").member("lastFourDigits", "0008");
     json.number("fraudStatus", entry.status == BankStatus::Pending ? 0 : 1);
-    json.raw("itemTransactions",
-             "[" + JsonWriter().member("paymentTransactionId", iyzicoTransactionId(entry)).take() + "]");
+    json.number("installment", entry.instalments).raw("itemTransactions", itemsJson(entry));
     const bool isHold = entry.operation.kind == BankKind::Authorization || entry.operation.page.isManual;
     json.member("phase", !isHold ? "AUTH" : entry.status == BankStatus::Booked ? "POST_AUTH" : "PRE_AUTH");
     return json;
@@ -97,9 +113,10 @@ std::string_view paymentStatusOf(const BankEntry& entry)
 JsonWriter paymentJson(const BankScript& script, const BankEntry& entry, std::string_view conversationId)
 {
     JsonWriter json = unsignedPayment(entry, conversationId);
-    json.member("signature", signatureOf(script, {std::to_string(entry.number()), entry.operation.currency.code(),
-                                                  entry.operation.operationId, conversationId, signedPriceOf(entry),
-                                                  signedPriceOf(entry)}));
+    json.member("signature",
+                signatureOf(script, {std::to_string(entry.number()), entry.operation.currency.code(),
+                                     entry.operation.operationId, conversationId, signedPriceOf(entry.shownMinor()),
+                                     signedPriceOf(entry.priceMinor())}));
     return json;
 }
 
@@ -148,10 +165,10 @@ Response responseTo(const BankScript& script, const BankEntry& entry)
         return http::jsonResponse(200, paymentJson(script, *entry.payment, id).take());
     const std::string paymentId = std::to_string(entry.payment->number());
     JsonWriter json = start("success", id);
-    json.member("paymentId", paymentId).raw("price", priceOf(entry));
+    json.member("paymentId", paymentId).raw("price", priceOf(entry.shownMinor()));
     if (kind == BankKind::Refund)
-        json.member("signature",
-                    signatureOf(script, {paymentId, signedPriceOf(entry), entry.operation.currency.code(), id}));
+        json.member("signature", signatureOf(script, {paymentId, signedPriceOf(entry.shownMinor()),
+                                                      entry.operation.currency.code(), id}));
     return http::jsonResponse(200, json.member("currency", entry.operation.currency.code()).take());
 }
 
@@ -161,7 +178,7 @@ Routed callOf(const BankScript& script, BankKind kind, const JsonValue& body, co
     const std::string id(body.textOf("conversationId"));
     const bool isWhole = kind == BankKind::Cancellation;
     const auto currency = isWhole ? charge->operation.currency : Currency::fromCode(body.textOf("currency"));
-    const auto minor = isWhole ? charge->operation.amountMinor
+    const auto minor = isWhole ? charge->shownMinor()
                                : minorFromDecimal(body.textOf(kind == BankKind::Refund ? "price" : "paidPrice"), 2);
     if (id.empty() || !currency || currency->exponent() != 2 || !minor || *minor <= 0)
         return failure("11", id);
@@ -172,10 +189,28 @@ Routed callOf(const BankScript& script, BankKind kind, const JsonValue& body, co
                                   .merchantReference = charge ? "" : std::string(kIyzicoMark),
                                   .amountMinor = *minor,
                                   .currency = *currency,
-                                  .page = std::move(page)},
+                                  .page = std::move(page),
+                                  .itemsMinor = itemPricesOf(body),
+                                  .cardDeclineCode = declineCodeOfCard(body.at("paymentCard").textOf("cardToken"))},
                     .intercept = [] { return std::nullopt; },
                     .respond = [&script](const BankEntry& entry) { return responseTo(script, entry); },
                     .fail = [id](int status, const std::string& code) { return scriptedFailure(status, code, id); }};
+}
+
+// The card storage keeps nothing: each card has one owner, whose key follows from the token.
+std::string ownerOf(std::string_view token)
+{
+    return std::string(token) + "-owner";
+}
+
+Response storeCard(const JsonValue& body)
+{
+    const std::string_view id = body.textOf("conversationId"), number = body.at("card").textOf("cardNumber");
+    if (number.empty() || body.textOf("email").empty())
+        return failure("11", id);
+    const std::string token = storedCardToken(number);
+    return http::jsonResponse(
+        200, start("success", id).member("cardUserKey", ownerOf(token)).member("cardToken", token).take());
 }
 
 Routed pay(const BankScript& script, BankKind kind, const JsonValue& body, BankPage page = {})
@@ -188,9 +223,15 @@ Routed pay(const BankScript& script, BankKind kind, const JsonValue& body, BankP
     const JsonValue& card = body.at("paymentCard");
     if (kind != BankKind::Checkout && (card.textOf("cardToken").empty() || card.textOf("cardUserKey").empty()))
         return failure("3006", id);
-    const auto& items = body.at("basketItems").items;
-    if (items.size() != 1 || items.front().textOf("price") != body.textOf("price"))
+    if (card.textOf("cardUserKey").starts_with("stored-")
+        && card.textOf("cardUserKey") != ownerOf(card.textOf("cardToken")))
+        return failure("3006", id);
+    if (itemPricesOf(body).empty())
         return failure("5062", id);
+    const auto isPhysical = [](const JsonValue& item) { return item.textOf("itemType") == "PHYSICAL"; };
+    if (std::ranges::any_of(body.at("basketItems").items, isPhysical)
+        && body.at("shippingAddress").textOf("address").empty())
+        return failure("11", id);
     return callOf(script, kind, body, nullptr, std::move(page));
 }
 
@@ -198,11 +239,19 @@ Routed pay(const BankScript& script, BankKind kind, const JsonValue& body, BankP
 Routed openForm(const BankScript& script, const Request& request, const JsonValue& body, bool isManual)
 {
     const auto& items = body.at("basketItems").items;
+    const std::vector<std::int64_t> offered{1, 2, 3, 4, 6, 9, 12};
+    const std::vector<std::int64_t> enabled = positiveNumbersOf(body.at("enabledInstallments"));
+    const auto isOffered = [&offered](std::int64_t count) { return std::ranges::binary_search(offered, count); };
+    const std::string_view locale = body.textOf("locale");
+    if (!std::ranges::all_of(enabled, isOffered) || (!locale.empty() && locale != "tr" && locale != "en"))
+        return failure("11", body.textOf("conversationId"));
     auto page = openPage({.label = items.empty() ? "" : items.front().at("name").text,
                           .returnUrl = body.at("callbackUrl").text,
                           .savesMethod = true,
                           .isManual = isManual,
-                          .dialect = BankDialect::Iyzico},
+                          .dialect = BankDialect::Iyzico,
+                          .customer = body.at("cardUserKey").text,
+                          .instalments = enabled.empty() ? offered : enabled},
                          request, "form-");
     return page ? pay(script, BankKind::Checkout, body, *std::move(page))
                 : failure("11", body.textOf("conversationId"));
@@ -214,13 +263,20 @@ Response formDetail(const BankScript& script, const BankBooks& books, const Json
     const BankEntry* entry = books.ofPage(token);
     if (!isCharge(entry))
         return failure(entry ? "5122" : "5124", id);
-    JsonWriter json = unsignedPayment(*entry, id);
+    // A failed challenge never reached the bank, so it has no error code.
+    const bool failedChallenge = entry->declineCode == "authentication_failed";
+    const bool isDeclined = !entry->declineCode.empty() && !failedChallenge;
+    JsonWriter json = unsignedPayment(*entry, id, isDeclined ? "failure" : "success");
+    json.number("mdStatus", failedChallenge ? 0 : 1);
+    if (isDeclined)
+        json.member("errorCode", codeOf(*entry)).member("errorMessage", "Simulated error");
     json.member("token", token).member("paymentStatus", paymentStatusOf(*entry));
     if (entry->hasSavedMethod())
         json.member("cardToken", entry->savedToken()).member("cardUserKey", entry->savedCustomer());
-    json.member("signature", signatureOf(script, {paymentStatusOf(*entry), std::to_string(entry->number()),
-                                                  entry->operation.currency.code(), entry->operation.operationId, id,
-                                                  signedPriceOf(*entry), signedPriceOf(*entry), token}));
+    json.member("signature",
+                signatureOf(script, {paymentStatusOf(*entry), std::to_string(entry->number()),
+                                     entry->operation.currency.code(), entry->operation.operationId, id,
+                                     signedPriceOf(entry->shownMinor()), signedPriceOf(entry->priceMinor()), token}));
     return http::jsonResponse(200, json.take());
 }
 
@@ -251,13 +307,16 @@ Response report(const BankBooks& books, const Request& request)
                 + JsonWriter()
                       .number(isRefund ? "refundTxId" : "refundId", entry.number())
                       .member(isRefund ? "refundConversationId" : "cancelConversationId", entry.operation.operationId)
-                      .raw("refundPrice", priceOf(entry))
+                      .raw("refundPrice", priceOf(entry.shownMinor()))
                       .member("currencyCode", entry.operation.currency.code())
                       .number("refundStatus", entry.status == BankStatus::Booked ? 1 : 0)
                       .take();
     }
-    const std::string payments = R"([{"cancels":[)" + cancels + R"(],"itemTransactions":[{"refunds":[)" + refunds
-                                 + "]}]}]";
+    JsonWriter payment;
+    if (const BankEntry* paid = books.ofPayment(valueOf(request.query, "paymentConversationId")); isCharge(paid))
+        payment.number("paymentId", paid->number()).member("basketId", paid->operation.operationId);
+    payment.raw("cancels", "[" + cancels + "]").raw("itemTransactions", R"([{"refunds":[)" + refunds + "]}]");
+    const std::string payments = "[" + payment.take() + "]";
     return http::jsonResponse(200, start("success", {}).raw("payments", payments).take());
 }
 
@@ -270,6 +329,10 @@ Routed dispatch(const BankCore& bank, const Request& request)
         return failure("11", {});
     const std::string call = request.method + " " + request.path;
     const std::string forms = "POST /payment/iyzipos/checkoutform/";
+    if (call == "POST /cardstorage/card")
+        return storeCard(*body);
+    if (call == "DELETE /cardstorage/card")
+        return http::jsonResponse(200, start("success", body->textOf("conversationId")).take());
     if (call == "POST /payment/auth" || call == "POST /payment/preauth")
         return pay(bank.rules, call.ends_with("preauth") ? BankKind::Authorization : BankKind::Charge, *body);
     if (call == forms + "initialize/auth/ecom" || call == forms + "initialize/preauth/ecom")
@@ -297,11 +360,6 @@ Routed dispatch(const BankCore& bank, const Request& request)
 }
 
 } // namespace
-
-std::string iyzicoTransactionId(const BankEntry& entry)
-{
-    return "9000" + std::to_string(entry.number());
-}
 
 void routeIyzico(BankCore& bank, const Request& request, const http::Responder& responder)
 {

@@ -8,7 +8,6 @@ namespace tekil::sandbox {
 inline constexpr std::string_view kIyzicoMark = "iyzico"; // the merchant reference of its entries
 inline constexpr std::string_view kIyzicoSecret = "api-key:secret-key"; // signs responses if the script has no secret
 
-std::string iyzicoTransactionId(const BankEntry& entry);
 void routeIyzico(BankCore& bank, const http::Request& request, const http::Responder& responder);
 
 } // namespace tekil::sandbox

@@ -3,6 +3,7 @@
 #include "core/base/clock.h"
 #include "core/base/money.h"
 #include "core/providers/stripe/stripe_amounts.h"
+#include "core/sandbox/dialects/iyzico_basket.h"
 #include "core/sandbox/dialects/iyzico_dialect.h"
 
 #include <algorithm>
@@ -18,10 +19,9 @@ struct Amounts {
     std::string gross, fee, net;
 };
 
-Amounts amountsOf(const BankEntry& entry, int refundSign, std::int64_t moreMinor = 0)
+Amounts amountsOf(const BankEntry& entry, std::int64_t gross, std::int64_t moreMinor = 0)
 {
     const bool isRefund = entry.operation.kind == BankKind::Refund;
-    const std::int64_t gross = isRefund ? refundSign * entry.bookedMinor : entry.bookedMinor;
     const std::int64_t fee = isRefund ? 0 : gross / 50;
     const int exponent = entry.operation.currency.exponent();
     return {decimalFromMinor(gross + moreMinor, exponent), decimalFromMinor(fee, exponent),
@@ -211,11 +211,20 @@ http::Response stripePage(std::vector<StripeObject> objects, const http::Request
     return http::jsonResponse(200, list.take());
 }
 
-const BankEntry* iyzicoChargeOf(const BankEntry& entry)
+struct IyzicoRow {
+    const BankEntry* entry = nullptr;
+    const BankEntry* charge = nullptr; // the entry itself, unless it is a refund
+    ItemTransaction item;
+};
+
+std::vector<IyzicoRow> iyzicoRowsOf(const BankBooks& books, const BankPeriod& period)
 {
-    if (entry.merchantReference != kIyzicoMark)
-        return nullptr;
-    return entry.operation.kind == BankKind::Refund ? entry.payment : &entry;
+    std::vector<IyzicoRow> rows;
+    for (const BankEntry* entry : books.bookedIn(period))
+        if (entry->merchantReference == kIyzicoMark)
+            for (const ItemTransaction& item : itemTransactionsOf(*entry, entry->bookedMinor))
+                rows.push_back({entry, entry->operation.kind == BankKind::Refund ? entry->payment : entry, item});
+    return rows;
 }
 
 } // namespace
@@ -247,19 +256,20 @@ bool addIyzicoTransactions(JsonWriter& response, const BankBooks& books, const h
         return false;
     std::int64_t count = 0;
     std::string rows;
-    for (const BankEntry* entry : books.bookedIn({{}, day->startUs - kIstanbulUs, day->endUs - kIstanbulUs})) {
-        const BankEntry* charge = iyzicoChargeOf(*entry);
-        if (!charge || count++ / kPageRows != page - 1)
+    for (const auto& [entry, charge, item] :
+         iyzicoRowsOf(books, {{}, day->startUs - kIstanbulUs, day->endUs - kIstanbulUs})) {
+        if (count++ / kPageRows != page - 1)
             continue;
-        const Amounts amounts = amountsOf(*entry, 1);
+        const Amounts amounts = amountsOf(*entry, item.paidMinor);
         const std::string_view currency = entry->operation.currency.code();
         JsonWriter row;
         row.member("transactionType", charge == entry ? "PAYMENT" : "REFUND");
         row.member("paymentPhase", charge->hasHeld ? "POST_AUTH" : "AUTH");
         row.member("transactionDate", timeOf(entry->bookedAtUs + kIstanbulUs)).number("transactionStatus", 2);
-        row.number("paymentId", charge->number()).raw("paymentTxId", iyzicoTransactionId(*entry));
+        row.number("paymentId", charge->number()).raw("paymentTxId", item.id);
         row.member("conversationId", entry->operation.operationId).member("basketId", charge->operation.operationId);
-        row.raw("price", amounts.gross).raw("paidPrice", amounts.gross).member("transactionCurrency", currency);
+        row.number("installment", charge->instalments).raw("price", decimalFromMinor(item.priceMinor, 2));
+        row.raw("paidPrice", amounts.gross).member("transactionCurrency", currency);
         row.number("iyzicoFee", 0).raw("iyzicoCommission", amounts.fee).raw("merchantPayoutAmount", amounts.net);
         rows += (rows.empty() ? "" : ",") + row.member("settlementCurrency", currency).take();
     }
@@ -281,7 +291,8 @@ std::string stripeReport(const BankBooks& books, const BankPeriod& period)
         const BankOperation& operation = entry->operation;
         const bool isRefund = operation.kind == BankKind::Refund;
         const std::string number = std::to_string(entry->number());
-        const Amounts amounts = amountsOf(*entry, -1, releasedMinor(*entry));
+        const Amounts amounts = amountsOf(*entry, isRefund ? -entry->bookedMinor : entry->bookedMinor,
+                                          releasedMinor(*entry));
         // A refund's row has its payment's intent and metadata.
         csv += csvLine({"txn_" + number, timeOf(entry->bookedAtUs), paidAt, operation.currency.code(), amounts.gross,
                         amounts.fee, amounts.net, entry->bookingType(), (isRefund ? "re_" : "ch_") + number,
@@ -302,21 +313,19 @@ std::string iyzicoReport(const BankBooks& books, const BankPeriod& period)
     std::string csv = csvLine({"transactionDate", "transactionType", "paymentId", "paymentTxId", "conversationId",
                                "basketId", "paidPrice", "transactionCurrency", "iyziCommissionFee",
                                "iyziCommissionRateAmount", "merchantPayoutAmount", "settlementCurrency",
-                               "settlementReferenceCode", "settlementResolveDate"});
-    for (const BankEntry* entry : books.bookedIn(period)) {
+                               "settlementReferenceCode", "settlementResolveDate", "installment"});
+    for (const auto& [entry, charge, item] : iyzicoRowsOf(books, period)) {
         const BankOperation& operation = entry->operation;
         const bool isRefund = operation.kind == BankKind::Refund;
-        const BankEntry* charge = iyzicoChargeOf(*entry);
-        if (!charge)
-            continue;
-        const Amounts amounts = amountsOf(*entry, 1);
+        const Amounts amounts = amountsOf(*entry, item.paidMinor);
         csv += csvLine({timeOf(entry->bookedAtUs + kIstanbulUs),
                         isRefund         ? "refund"
                         : entry->hasHeld ? "postauth"
                                          : "auth",
-                        std::to_string(charge->number()), iyzicoTransactionId(*entry), operation.operationId,
-                        charge->operation.operationId, amounts.gross, operation.currency.code(), "0", amounts.fee,
-                        amounts.net, operation.currency.code(), "R" + payoutOf(period), timeOf(period.endUs - 1)});
+                        std::to_string(charge->number()), item.id, operation.operationId, charge->operation.operationId,
+                        amounts.gross, operation.currency.code(), "0", amounts.fee, amounts.net,
+                        operation.currency.code(), "R" + payoutOf(period), timeOf(period.endUs - 1),
+                        std::to_string(charge->instalments)});
     }
     return csv;
 }

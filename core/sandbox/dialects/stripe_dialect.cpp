@@ -3,9 +3,11 @@
 #include "core/base/clock.h"
 #include "core/base/digest.h"
 #include "core/base/json.h"
+#include "core/base/uuid.h"
 #include "core/providers/stripe/stripe_amounts.h"
-#include "core/sandbox/bank_page.h"
 #include "core/sandbox/dialects/reports.h"
+#include "core/sandbox/dialects/stripe_session_form.h"
+#include "core/sandbox/test_cards.h"
 
 #include <algorithm>
 
@@ -21,6 +23,13 @@ constexpr std::string_view kSessions = "/v1/checkout/sessions";
 constexpr std::string_view kOfPayout = "/v1/payouts/po_";
 constexpr std::string_view kOfRefund = "/v1/refunds/re_";
 
+Response errorResponse(int status, JsonWriter& error)
+{
+    Response response = http::jsonResponse(status, JsonWriter().raw("error", error.take()).take());
+    response.headers.set("Request-Id", "req_" + hex(randomToken(6)).substr(0, 14));
+    return response;
+}
+
 Response error(int status, std::string_view type, std::string_view code, const std::string& intent = {})
 {
     JsonWriter json;
@@ -29,7 +38,7 @@ Response error(int status, std::string_view type, std::string_view code, const s
         json.member("code", code);
     if (!intent.empty())
         json.raw("payment_intent", intent);
-    return http::jsonResponse(status, JsonWriter().raw("error", json.take()).take());
+    return errorResponse(status, json);
 }
 
 Response invalid(std::string_view code)
@@ -37,11 +46,21 @@ Response invalid(std::string_view code)
     return error(code == "resource_missing" ? 404 : 400, "invalid_request_error", code);
 }
 
-// 0 if it is no amount.
-std::int64_t minorOf(const http::Query& form, Currency currency, std::string_view name = "amount")
+// Like many of Stripe's refusals, it has no code.
+Response refusalOf(const InvalidParameter& parameter)
 {
-    const auto money = Money::fromDecimal(providers::fromStripeAmount(valueOf(form, name), currency), currency);
-    return money && money->minor() > 0 && providers::toStripeAmount(*money) ? money->minor() : 0;
+    JsonWriter json;
+    json.member("type", "invalid_request_error").member("message", parameter.message).member("param", parameter.name);
+    return errorResponse(400, json);
+}
+
+// A call without metadata is known by its key. A later key of the same operation begins with the same id.
+std::string operationOfKey(const std::string* key)
+{
+    if (!key)
+        return "dashboard-" + hex(randomToken(6));
+    const std::string id = key->substr(0, Uuid().text().size());
+    return Uuid::fromText(id) ? id : *key;
 }
 
 std::int64_t unitsOf(std::int64_t minor, Currency currency)
@@ -77,7 +96,10 @@ std::string chargeJson(const BankEntry& entry, bool expands)
     JsonWriter card;
     if (entry.hasHeld)
         card.number("capture_before", (entry.untilUs + 999'999) / 1'000'000);
-    const std::string details = JsonWriter().raw("card", card.member("brand", "visa").take()).take();
+    const char* type = entry.isDebit ? "sepa_debit" : "card";
+    if (!entry.isDebit)
+        card.member("brand", "visa");
+    const std::string details = JsonWriter().member("type", type).raw(type, card.take()).take();
     return JsonWriter().member("id", id).member("object", "charge").raw("payment_method_details", details).take();
 }
 
@@ -168,7 +190,7 @@ StripeDialect::Routed StripeDialect::routeIntent(const Request& request, Intent&
     const BankOperation& payment = intent.operation;
     const bool hasHeld = intent.entry && intent.entry->hasHeld;
     if (action == "/capture") {
-        const std::int64_t minor = minorOf(formOf(request), payment.currency, "amount_to_capture");
+        const std::int64_t minor = stripeMinorOf(formOf(request), payment.currency, "amount_to_capture");
         if (!hasHeld || minor == 0)
             return invalid(hasHeld ? "parameter_invalid" : "payment_intent_unexpected_state");
         return endHold(request, BankKind::Capture, *intent.entry, minor);
@@ -209,28 +231,10 @@ StripeDialect::Routed StripeDialect::routeSession(const Request& request)
 
 StripeDialect::Routed StripeDialect::createSession(const Request& request)
 {
-    const http::Query form = formOf(request);
-    const std::string price = "line_items[0][price_data]", id = valueOf(form, "metadata[operation_id]");
-    const auto currency = Currency::fromCode(upperCaseCode(valueOf(form, price + "[currency]")));
-    const std::int64_t minor = currency ? minorOf(form, *currency, price + "[unit_amount]") : 0;
-    const auto page = openPage({.label = valueOf(form, price + "[product_data][name]"),
-                                .returnUrl = valueOf(form, "success_url"),
-                                .savesMethod = valueOf(form, "payment_intent_data[setup_future_usage]") == "off_session"
-                                               && valueOf(form, "customer_creation") == "always",
-                                .isManual = valueOf(form, "payment_intent_data[capture_method]") == "manual",
-                                .dialect = BankDialect::Stripe},
-                               request, "cs_");
-    if (minor == 0 || !page || id.empty() || valueOf(form, "payment_intent_data[metadata][operation_id]") != id)
-        return invalid("parameter_invalid");
-    const std::string intent = "pi_" + hex(randomToken(9));
-    BankCall call = callOf(request, {.kind = BankKind::Checkout,
-                                     .idempotencyKey = intent,
-                                     .operationId = id,
-                                     .originalOperationId = {},
-                                     .merchantReference = intent,
-                                     .amountMinor = minor,
-                                     .currency = *currency,
-                                     .page = *page});
+    auto read = readSessionForm(request, m_bank.rules);
+    if (const auto* parameter = std::get_if<InvalidParameter>(&read))
+        return replay(request).value_or(refusalOf(*parameter)); // expires_at may have been valid the first time
+    BankCall call = callOf(request, std::get<BankOperation>(std::move(read)));
     call.respond = [this, request](const BankEntry& entry) {
         return store(request, entry.status == BankStatus::Declined ? invalid(entry.declineCode)
                                                                    : http::jsonResponse(200, sessionJson(entry)));
@@ -238,17 +242,17 @@ StripeDialect::Routed StripeDialect::createSession(const Request& request)
     return call;
 }
 
-// The idempotency key stands for the operation id, because the call has no metadata.
 BankCall StripeDialect::endHold(const Request& request, BankKind kind, const BankEntry& payment, std::int64_t minor)
 {
     const std::string* key = request.headers.find("Idempotency-Key");
     BankCall call = callOf(request, {.kind = kind,
                                      .idempotencyKey = payment.merchantReference,
-                                     .operationId = key ? *key : "dashboard-" + hex(randomToken(6)),
+                                     .operationId = operationOfKey(key),
                                      .originalOperationId = payment.operation.operationId,
                                      .merchantReference = {},
                                      .amountMinor = minor,
-                                     .currency = payment.operation.currency});
+                                     .currency = payment.operation.currency,
+                                     .page = {.token = payment.operation.page.token}});
     call.respond = [this, request, &payment](const BankEntry& entry) {
         const std::string intent = intentJson({payment.operation, false, &payment});
         if (entry.status != BankStatus::Declined)
@@ -268,7 +272,7 @@ Response StripeDialect::create(const Request& request)
         return *std::move(replayed);
     const http::Query form = formOf(request);
     const auto currency = Currency::fromCode(upperCaseCode(valueOf(form, "currency")));
-    const std::int64_t minor = currency ? minorOf(form, *currency) : 0;
+    const std::int64_t minor = currency ? stripeMinorOf(form, *currency) : 0;
     if (minor == 0 || valueOf(form, "metadata[operation_id]").empty() || !valueOf(form, "confirm").empty())
         return invalid("parameter_invalid");
     if (!valueOf(form, "payment_method").starts_with("pm_"))
@@ -281,7 +285,8 @@ Response StripeDialect::create(const Request& request)
                                   .originalOperationId = {},
                                   .merchantReference = id,
                                   .amountMinor = minor,
-                                  .currency = *currency};
+                                  .currency = *currency,
+                                  .cardDeclineCode = declineCodeOfCard(valueOf(form, "payment_method"))};
     return store(request, http::jsonResponse(200, intentJson(m_intents.emplace(id, Intent{operation}).first->second)));
 }
 
@@ -294,7 +299,11 @@ BankCall StripeDialect::callOf(const Request& request, BankOperation operation)
             .fail =
                 [this, request](int status, const std::string& code) {
                     const Response response = error(status, status < 500 ? "invalid_request_error" : "api_error", code);
-                    return status == 500 ? store(request, response) : response;
+                    if (status != 500)
+                        return response;
+                    const Stored* known = storedFor(request);
+                    return known && known->response.status == 500 ? replay(request).value_or(response)
+                                                                  : store(request, response);
                 }};
 }
 
@@ -324,7 +333,7 @@ StripeDialect::Routed StripeDialect::refund(const Request& request)
         return invalid("resource_missing");
     const BankOperation& charge = intent->operation;
     const std::string id = valueOf(form, "metadata[operation_id]");
-    const std::int64_t minor = minorOf(form, charge.currency);
+    const std::int64_t minor = stripeMinorOf(form, charge.currency);
     if (minor == 0)
         return invalid("parameter_invalid");
     BankCall call = callOf(request, {.kind = BankKind::Refund,
@@ -353,7 +362,7 @@ StripeDialect::Routed StripeDialect::routePayout(const Request& request)
         return stripePayouts(m_bank.books, request);
     const http::Query form = formOf(request);
     const auto currency = Currency::fromCode(upperCaseCode(valueOf(form, "currency")));
-    const std::int64_t minor = currency ? minorOf(form, *currency) : 0;
+    const std::int64_t minor = currency ? stripeMinorOf(form, *currency) : 0;
     const std::string id = valueOf(form, "metadata[operation_id]"), destination = valueOf(form, "destination");
     if (minor == 0)
         return invalid("parameter_invalid");
@@ -420,8 +429,13 @@ std::string StripeDialect::intentJson(const Intent& intent, bool expands)
         json.raw("latest_charge", chargeJson(*entry, expands));
     if (entry && entry->status == BankStatus::Booked)
         json.number("amount_received", unitsOf(entry->shownMinor(), intent.operation.currency));
-    if (entry && entry->hasSavedMethod())
+    if (entry && entry->hasSavedMethod()) {
         json.member("payment_method", entry->savedToken()).member("customer", entry->savedCustomer());
+        json.member("setup_future_usage", "off_session");
+    } else if (entry && entry->isPaid() && !intent.operation.page.customer.empty()) {
+        json.member("payment_method", "pm_once_" + std::to_string(entry->number()))
+            .member("customer", entry->savedCustomer());
+    }
     if (intent.isCancelled)
         json.member("cancellation_reason", "abandoned");
     if (entry && !entry->declineCode.empty())
@@ -452,17 +466,25 @@ std::string StripeDialect::sessionJson(const BankEntry& checkout, bool expands)
     return json.member("status", checkout.isPaid() ? "complete" : isOpen ? "open" : "expired").take();
 }
 
-std::optional<Response> StripeDialect::replay(const Request& request)
+const StripeDialect::Stored* StripeDialect::storedFor(const Request& request) const
 {
     const std::string* key = request.headers.find("Idempotency-Key");
     const auto known = key && m_bank.rules.idempotent ? m_keys.find(*key) : m_keys.end();
     const auto& lifetime = m_bank.rules.forgetKeysAfter;
     if (known == m_keys.end() || (lifetime && bootTime() - known->second.at >= *lifetime))
+        return nullptr;
+    return &known->second;
+}
+
+std::optional<Response> StripeDialect::replay(const Request& request)
+{
+    const Stored* known = storedFor(request);
+    if (!known)
         return std::nullopt;
-    if (known->second.request != fingerprintOf(request))
+    if (known->request != fingerprintOf(request))
         return error(400, "idempotency_error", "key_reused");
     ++m_bank.books.counts.replayed;
-    Response response = known->second.response;
+    Response response = known->response;
     response.headers.set("Idempotent-Replayed", "true");
     return response;
 }

@@ -43,6 +43,7 @@ private:
     static std::string intentJson(const Intent& intent, bool expands = false);
     static std::string sessionJson(const BankEntry& checkout, bool expands = false);
     BankCall callOf(const http::Request& request, BankOperation operation);
+    const Stored* storedFor(const http::Request& request) const; // nullptr if its key is new or forgotten
     std::optional<http::Response> replay(const http::Request& request);
     http::Response store(const http::Request& request, http::Response response);
 
