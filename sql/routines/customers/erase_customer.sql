@@ -56,6 +56,7 @@ begin
     update tekil.payment p set customer_id = null, description = null, metadata = null where p.operation_id = any (payments);
     update tekil.staged_payment s set saved_method = null, return_url = case when s.return_url is not null then '' end
      where s.payment_id = any (payments);
+    update tekil.provider_error e set message = null where e.object_id = any (payments || refunds || withdrawals);
     -- The reason of an operator's refund is a code.
     update tekil.refund f set reason = null, metadata = null where f.refund_id = any (refunds) and f.merchant_key is not null;
     update tekil.merchant_transfer t set description = null, metadata = null where t.transfer_id = any (transfers);

@@ -12,14 +12,16 @@ as $$
     union all
     select 'payment ' || p.operation_id, 'its entries are not those of its charge'
       from tekil.payment p
-      cross join lateral (select x.kind, coalesce(p.captured_minor, p.amount_minor) as taken
-                            from tekil.ledger_transaction x where x.transaction_id = p.operation_id) t
+      join tekil.ledger_transaction t on t.transaction_id = p.operation_id
      where p.status = 'Completed'
-       and (select count(*) filter (where e.line <= 2 and (e.account_id = p.account_id and e.amount_minor = -t.taken
-                                       or e.amount_minor = t.taken and (e.account_id = p.collection_account_id or exists (
-                                          select from tekil.account s where s.account_id = e.account_id and s.purpose = 'suspense'))))
-                   * 10 + count(*) from tekil.ledger_entry e where e.transaction_id = p.operation_id)
-           <> all (case t.kind when 'charge' then array[22] else array[22, 24] end)
+       and (select count(*) filter (where e.account_id = p.account_id and e.amount_minor = -e.taken
+                                       or e.amount_minor = e.taken and (e.account_id = p.collection_account_id or exists (
+                                          select from tekil.account s where s.account_id = e.account_id and s.purpose = 'suspense')))
+                   * 10 + count(*)
+              from (select x.account_id, x.amount_minor, case when x.line <= 2 then least(p.captured_minor, p.amount_minor)
+                                                              when x.line >= 5 then p.captured_minor - p.amount_minor end as taken
+                      from tekil.ledger_entry x where x.transaction_id = p.operation_id) e)
+           <> all (case when p.captured_minor > p.amount_minor then array[44] when t.kind = 'charge' then array[22] else array[22, 24] end)
     union all
     select 'record ' || r.operation_id, 'record is ' || r.status || ', its payment ' || coalesce(p.status, 'missing')
       from tekil.idempotency_record r left join tekil.payment p on p.operation_id = r.operation_id

@@ -1,4 +1,4 @@
--- needs: operations/record_changes operations/close_operations operations/final_effects payments/end_charges refunds/end_refunds stages/end_steps withdrawals/end_withdrawals posting/post overview/count_transitions evidence/close_contradictions cost/post_extra_refund disputes/follow_chargebacks
+-- needs: operations/keep_provider_errors operations/record_changes operations/close_operations operations/final_effects payments/end_charges refunds/end_refunds stages/end_steps withdrawals/end_withdrawals posting/post overview/count_transitions evidence/close_contradictions cost/post_extra_refund disputes/follow_chargebacks
 -- The one finish: gives operations their decided states, whether a provider, a settlement file or operators (no instance) decided them.
 -- Each kind updates its rows. History, messages, responses and the posting are shared. The caller holds the records and the payments.
 -- `moves` are changes of staged payments that end no step. A payment's `resolution` replaces its usual effects.
@@ -20,6 +20,7 @@ declare
 begin
     perform tekil.record_changes(changes, instance, moment);
     perform tekil.close_operations(decided, moment);
+    perform tekil.keep_provider_errors(decided, details) where exists (select from unnest(decided) d where d.outcome = 'refused');
     with freed as (
         delete from tekil.business_identity b using unnest(ended) c join tekil.payment p on p.operation_id = c.id
          where c.becomes <> 'Completed' and b.merchant_id = p.merchant_id and b.invoice_id = p.invoice_id collate "C"

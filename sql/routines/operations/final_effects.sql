@@ -12,7 +12,12 @@ begin
     return array(
         select row (c.id, e.part, e.line, e.account_id, e.amount_minor, p.currency, e.reservation_status)::tekil.effect_row
           from unnest(ended) c join tekil.payment p on p.operation_id = c.id,
-               tekil.charge_posting(p.source, p.account_id, p.collection_account_id, p.amount_minor, coalesce(p.captured_minor, p.amount_minor), p.currency) e
+               tekil.charge_posting(p.source, p.account_id, p.collection_account_id, p.amount_minor, least(p.captured_minor, p.amount_minor), p.currency) e
+         where c.subject = 'Payment' and c.becomes = 'Completed'
+        union all -- the surcharge for instalments; lines 3 and 4 are a resolution's excess
+        select row (c.id, e.part, e.line + 4, e.account_id, e.amount_minor, p.currency, null)::tekil.effect_row
+          from unnest(ended) c cross join lateral (select * from tekil.payment x where x.operation_id = c.id and x.captured_minor > x.amount_minor offset 0) p,
+               tekil.charge_posting(p.source, p.account_id, p.collection_account_id, 0, p.captured_minor - p.amount_minor, p.currency) e
          where c.subject = 'Payment' and c.becomes = 'Completed'
         union all
         select row (c.id, e.part, e.line, e.account_id, e.amount_minor, f.currency, e.reservation_status)::tekil.effect_row

@@ -14,7 +14,7 @@ select o.kind, o.id, o.operation_id as reported_id, coalesce(o.pending_reason, o
         select 'payment', u.operation_id, e.operation_id, e.at, e.pending_reason, 'processing', u.unknown_reason
           from tekil.unknown_staged_payment u
           join tekil.provider_report e on e.operation_id = coalesce(u.open_id, u.operation_id) and e.code = 'pending'
-         where u.open_id is not null or u.unknown_reason = 'page_overdue'
+         where u.open_id is not null or u.unknown_reason in ('page_overdue', 'pending')
         union all
         select 'refund', f.refund_id, e.operation_id, e.at, e.pending_reason, 'processing', f.unknown_reason
           from tekil.refund f join tekil.provider_report e on e.operation_id = f.refund_id and e.code = 'pending'
@@ -24,7 +24,7 @@ select o.kind, o.id, o.operation_id as reported_id, coalesce(o.pending_reason, o
           from tekil.withdrawal x join tekil.provider_report e on e.operation_id = x.withdrawal_id and e.code = 'pending'
          where x.completed_at is null and x.status = 'Unknown') o,
        (select jsonb '{"customer_action":"1 hour", "insufficient_funds":"1 hour", "processing":"24 hours", "review":"72 hours",
-                       "in_transit":"168 hours"}' as periods) w
+                       "credit_approval":"72 hours", "in_transit":"168 hours", "bank_transfer":"168 hours", "bank_debit":"336 hours"}' as periods) w
  where o.cause not in ('not_found', 'amount_mismatch')
    and (select true from tekil.provider_report x where x.operation_id = o.operation_id and x.code <> 'pending' limit 1) is null;
 grant select on tekil.pending_operation to tekil_engine;

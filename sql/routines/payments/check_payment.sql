@@ -10,7 +10,8 @@ declare
         when source not in ('account', 'token', 'top_up') then 'source'
         when account_id = collection_account_id then 'two_accounts'
         when amount_minor <= 0 then 'amount_minor'
-        when captured_minor not between 1 and amount_minor then 'captured_minor'
+        -- More than the amount is a checkout's surcharge for instalments.
+        when captured_minor < 1 or captured_minor > amount_minor and (stage, source) is distinct from ('Completed', 'token') then 'captured_minor'
         when least(refund_held_minor, refunded_minor, charged_back_minor) < 0 then 'negative_refund'
         when (status in ('Completed', 'Failed')) <> (completed_at is not null) then 'completed_at'
         when (status = 'Failed') <> (decline_code is not null or failure_code is not null) then 'failure_code'

@@ -25,7 +25,7 @@ begin
              where w.withdrawal_id = id and not p.is_declined having sum(p.amount_minor) = known.expected_minor), known.expected_minor);
     end if;
     if outcome = 'captured' then
-        judged.amount_minor := known.requested_minor;
+        judged.amount_minor := known.requested_minor + coalesce((detail ->> 'surchargeMinor')::bigint, 0);
     elsif code = 'amount_mismatch' then
         judged.amount_minor := coalesce((detail ->> 'chargedMinor')::bigint, (
             select m.amount_minor from tekil.reported_money(answer) m
@@ -46,6 +46,7 @@ begin
         when code = 'pending' then code
         when judged.amount_minor = known.expected_minor or outcome = 'captured' and is_other and known.state <> 'Capturing'
              or known.state = 'PaidLate' and is_other and code = 'amount_mismatch'
+             or detail ? 'surchargeMinor' and known.state not in ('Completed', 'PaidLate')
              -- A hold may be captured in part at the provider, or by a capture that a restore has lost.
              or staged.is_manual and judged.amount_minor between 1 and known.requested_minor
                 and known.state in ('AwaitingCustomer', 'Authorized', 'Canceling', 'Mismatched')

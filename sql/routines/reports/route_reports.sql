@@ -1,4 +1,4 @@
--- needs: reports/judge_report reports/keep_report operations/decided_row stages/follow_provider stages/refresh_stage
+-- needs: stages/follow_page reports/judge_report reports/keep_report operations/decided_row stages/follow_provider stages/refresh_stage
 -- Judges reports, keeps them as evidence, and returns what follows besides the end of their own operations: the steps that they end,
 -- the moves of staged payments, and the contradictions. The caller holds the records and the payments.
 create or replace function tekil.route_reports(reports tekil.finish_row[], answers text[], details text[], instance uuid, moment timestamptz,
@@ -34,6 +34,9 @@ begin
             contradictions := contradictions || judged;
         end if;
         continue when judged.kind is distinct from 'staged' or judged.state in ('Processing', 'Unknown', 'Pending');
+        if details[r.arrival]::jsonb ?| '{lastDeclineCode,pendingReason}' then
+            moves := moves || array(select tekil.follow_page(judged, details[r.arrival]::jsonb, moment));
+        end if;
         if judged.applies_to = 'step' then
             step := tekil.decided_row(judged.step_id, 'Completed');
             select r.arrival, 'captured', r.reference, true into step.arrival, step.outcome, step.reference, step.asked;
@@ -47,7 +50,7 @@ begin
             perform tekil.refresh_stage(judged, details[r.arrival]::jsonb, moment);
         end if;
     end loop;
-    moves := array(select tekil.follow_provider(followed, details, instance, moment) where cardinality(followed) > 0);
+    moves := moves || array(select tekil.follow_provider(followed, details, instance, moment) where cardinality(followed) > 0);
 end
 $$;
 revoke all on function tekil.route_reports from public;

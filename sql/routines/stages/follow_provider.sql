@@ -1,7 +1,7 @@
 -- needs: operations/finish_row stages/move_of stages/provider_deadline
 -- The moves of staged payments for the reports that tekil.report_rule applies: the response to the first step, or a later event or
 -- inquiry. The caller holds the payments.
--- details, by arrival: until, redirectUrl, method (encrypted), and chargedMinor where that differs from the amount.
+-- details, by arrival: until, redirectUrl, method (encrypted), instalments, surchargeMinor, and chargedMinor where that differs from the amount.
 create or replace function tekil.follow_provider(reports tekil.finish_row[], details text[], instance uuid, moment timestamptz)
     returns setof tekil.stage_move
     language plpgsql
@@ -15,7 +15,7 @@ begin
         select r.operation_id, r.outcome, r.code, r.reference, p.provider_reference, s.reached, s.doubt,
                s.is_manual, s.saves_method, s.warn_at, s.reached in ('Processing', 'AwaitingCustomer') as is_unpaid, o.*,
                -- A hold may be captured in part at the provider, or by a capture that a restore has lost.
-               case when r.outcome = 'captured' then p.amount_minor
+               case when r.outcome = 'captured' then p.amount_minor + coalesce((o.detail -> 'surchargeMinor')::bigint, 0)
                     when s.is_manual and (o.detail -> 'chargedMinor')::bigint between 1 and p.amount_minor
                     then (o.detail -> 'chargedMinor')::bigint end as charged
           from unnest(reports) r join tekil.payment p on p.operation_id = r.operation_id join tekil.staged_payment s on s.payment_id = r.operation_id
@@ -30,6 +30,9 @@ begin
         if paid.charged is not null then
             result.reaches := 'Completed';
             result.charged_minor := paid.charged;
+            if paid.detail ? 'instalments' then
+                update tekil.staged_payment s set instalments = (paid.detail -> 'instalments')::smallint where s.payment_id = paid.operation_id;
+            end if;
             result.cause := replace(result.cause, 'amount_mismatch', 'captured');
         elsif paid.code = 'amount_mismatch' and paid.outcome = 'unknown' then
             result.doubt := 'amount_mismatch';

@@ -8,7 +8,13 @@ declare
     cancels_pages boolean;
 begin
     if paid.stage = 'AwaitingCustomer' then
-        cancels_pages := (select k.cancels_pages from tekil.provider v join tekil.provider_kind k using (kind) where v.provider_id = paid.provider_id);
+        -- A page that cannot be closed is given up after a failed attempt. The shop may ask before the inquiry that follows the
+        -- customer's return; the cancellation itself checks with the provider.
+        select k.cancels_pages or s.last_decline_code is not null
+               or (s.returned_at > clock_timestamp() - case when s.is_prompted then interval '1 minute' else '3 seconds' end) is true
+          into cancels_pages
+          from tekil.staged_payment s join tekil.provider v using (provider_id) join tekil.provider_kind k using (kind)
+         where s.payment_id = paid.operation_id;
     end if;
     return case
         when paid.stage in ('Processing', 'Unknown') then 'step_open'

@@ -10,9 +10,11 @@ begin
           from unnest(written) w join tekil.payment p on p.operation_id = w.operation_id
           join tekil.idempotency_record r on r.operation_id = w.operation_id and r.kind <> 'payment'),
     staged as (
-        insert into tekil.staged_payment (payment_id, provider_id, is_manual, saves_method, return_url, reached, created_at)
+        insert into tekil.staged_payment (payment_id, provider_id, is_manual, saves_method, return_url, reached, created_at,
+            offers_instalments, may_be_delayed)
         select s.operation_id, s.provider_id, coalesce(s.checkout -> 'isManual', 'true')::boolean,
-               coalesce(s.checkout -> 'saveMethod', 'false')::boolean, s.checkout ->> 'returnUrl', s.status, s.created_at
+               coalesce(s.checkout -> 'saveMethod', 'false')::boolean, s.checkout ->> 'returnUrl', s.status, s.created_at,
+               (s.checkout ? 'offersInstalments') is true, (s.checkout ->> 'paymentMethods' <> 'card') is true
           from started s)
     insert into tekil.payment_step (operation_id, payment_id, kind, merchant_id, merchant_key, requested_by, provider_id, amount_minor,
         currency, status, decline_code, created_at, completed_at)

@@ -1,4 +1,4 @@
--- needs: clearing/merchant_fee unsettled/withdrawable versions/with_members corrections/with_correction overview/pending_operation payments/amount_text
+-- needs: versions/provider_error_json clearing/merchant_fee unsettled/withdrawable versions/with_members corrections/with_correction overview/pending_operation payments/amount_text
 -- An object as its merchant's API version shows it. `body` is version 1's JSON, whose first member identifies the object.
 -- Every member of version 2 is added here, so a reader that does not call this, such as an older engine, serves version 1.
 create or replace function tekil.versioned_json(merchant bigint, body text) returns text
@@ -7,6 +7,7 @@ create or replace function tekil.versioned_json(merchant bigint, body text) retu
 as $$
 declare
     id_member constant text := split_part(body, '"', 2);
+    shown_status constant text := split_part(body, ',"status":"', 2);
     object uuid;
     account bigint;
     exponent smallint;
@@ -35,8 +36,19 @@ begin
                 union all
                 select r.customer_id, r.payment_type, r.provider_id, r.credit_account_id
                   from tekil.idempotency_record r where r.operation_id = object limit 1) o;
+        members := concat(members, (
+            select case when not starts_with(shown_status, 'Completed')
+                        then case when s.authorized_until is null then ',"lastDeclineCode":' || to_json(s.last_decline_code) end
+                        when s.offers_instalments or s.instalments > 1 then (
+                            select ',"instalments":' || coalesce(s.instalments, 1) || ',"surcharge":"'
+                                   || tekil.amount_text(greatest(p.captured_minor - p.amount_minor, 0), c.exponent) || '"'
+                              from tekil.payment p join tekil.currency c on c.code = p.currency where p.operation_id = object) end
+              from tekil.staged_payment s where s.payment_id = object));
     end if;
-    if starts_with(split_part(body, ',"status":"', 2), 'Unknown') then
+    if strpos(body, ',"failureCode":"provider_refused"') > 0 and strpos(body, ',"providerError":{') = 0 then
+        members := concat(members, tekil.provider_error_json(object));
+    end if;
+    if starts_with(shown_status, 'Unknown') then
         members := concat(members, (select ',"pendingReason":' || to_json(n.reason) from tekil.pending_operation n where n.id = object));
     elsif strpos(body, ',"completedAt":null') = 0 and strpos(body, ',"correction":{') = 0 then
         body := tekil.with_correction(body, object);

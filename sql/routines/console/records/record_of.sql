@@ -1,4 +1,4 @@
--- needs: console/records/revision console/records/record console/payments/payment console/disputes/dispute records/outcome_source records/invoice_payments console/inbox/inbox
+-- needs: overview/pending_operation console/records/revision console/records/record console/payments/payment console/disputes/dispute records/outcome_source records/invoice_payments console/inbox/inbox
 -- A row of console.record with what only the record itself shows, or null. next_action is approval, inquiry, contact_provider, transit,
 -- provider, customer, capture, refund_extra or submit_evidence. invoice_payment is the later payment that now holds a failed one's invoice.
 create function console.record_of(id uuid) returns jsonb
@@ -32,6 +32,13 @@ begin
     end if;
     return to_jsonb(r) || more || jsonb_build_object(
         'revision', console.revision(id),
+        'explanation', coalesce((select jsonb_build_object('last_decline_code', s.last_decline_code, 'instalments', s.instalments)
+                                   from tekil.staged_payment s where s.payment_id = id), '{}')
+            || coalesce((select jsonb_build_object('code', e.code, 'request_id', e.request_id,
+                                    'message', case when console.reads_customers() then e.message end)
+                           from tekil.provider_error e where e.object_id = id), '{}')
+            || coalesce((select jsonb_build_object('pending_reason', n.reason, 'overdue_us', (extract(epoch from n.overdue_at) * 1000000)::bigint)
+                           from tekil.pending_operation n where r.status = 'Unknown' and n.id = r.record_id), '{}'),
         'outcome_source', case when r.kind = 'transfer' then 'engine' else tekil.outcome_source(id) end,
         'open_kind', (select k.kind from tekil.idempotency_record k where r.status = 'Unknown' and k.operation_id = tekil.open_step(id)),
         'evidence', case when r.kind in ('payment', 'refund', 'withdrawal') then console.outcome_evidence(id) end,

@@ -40,6 +40,8 @@ begin
                        join tekil.currency c on c.code = l.fee_currency
                       where l.kind = 'sale' and l.is_booked and l.fee_minor is not null
                         and l.fee_currency = coalesce(l.settled_currency, l.currency)
+                        -- Each number of instalments has a rate of its own.
+                        and (select s.instalments > 1 from tekil.staged_payment s where s.payment_id = l.payment_id) is not true
                         and not exists (
                             select from tekil.settlement_line e join tekil.settlement_file h on h.file_id = e.file_id
                              where e.payment_id = l.payment_id and e.kind = 'sale' and e.file_id < l.file_id and e.fee_minor = l.fee_minor

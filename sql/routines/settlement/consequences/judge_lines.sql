@@ -1,4 +1,4 @@
--- needs: clearing/lines/may_be_ours reports/judge_line people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
+-- needs: settlement/consequences/page_verdict clearing/lines/may_be_ours reports/judge_line people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
 -- What follows from lines of settlement files, from rows alone: shown by a preview, and done by tekil.apply_consequences.
 -- A truth is what tells one fact of a case from another; the provider's reference, as where an engine finds the same.
 create or replace function tekil.judge_lines(consequence_ids bigint[]) returns setof tekil.settlement_verdict
@@ -71,6 +71,7 @@ as $$
           when c.is_corrected then 'corrected_line'
           when l.withdrawal_id is not null or l.kind in ('withdrawal', 'withdrawal_return') then tekil.withdrawal_verdict(l)
           when s.is_told_again then 'settled'
+          when p.stage <> 'Completed' and tekil.page_verdict(p, l, c.tries) is not null then tekil.page_verdict(p, l, c.tries)
           when l.kind = 'chargeback' then 'chargeback'
           when l.kind = 'chargeback_reversal' then case when exists (
               select from tekil.case_booking b
