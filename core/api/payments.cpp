@@ -1,7 +1,7 @@
 #include "core/api/cached_payments.h"
+#include "core/api/checkouts.h"
 #include "core/api/handlers.h"
 #include "core/api/idempotency_key.h"
-#include "sql_queries.h"
 
 namespace tekil::api {
 
@@ -39,35 +39,6 @@ Result<void> submitStep(const Context& context, OperationKind kind)
         send(std::move(response));
     };
     return context.submit({context.merchantId(), context.key(), *payment, *std::move(step)}, respond);
-}
-
-// The address at which the merchant reached this engine. Empty if the Host header is not a plain host and port.
-std::string originOf(const Context& context)
-{
-    constexpr std::string_view kHostCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:[]";
-    constexpr std::size_t kLongestHost = 260;
-    const std::string* host = context.request.headers.find("Host");
-    const std::string* forwarded = context.request.headers.find("X-Forwarded-Proto");
-    if (!host || host->empty() || host->size() > kLongestHost
-        || host->find_first_not_of(kHostCharacters) != std::string::npos)
-        return "";
-    return (context.services.servesTls || (forwarded && *forwarded == "https") ? "https://" : "http://") + *host;
-}
-
-// The engine's URL is stored with the claim, but is not hashed: a retry may arrive at another address.
-Result<void> submitCheckout(const Context& context, operations::Submission checkout)
-{
-    db::Arguments item;
-    item.set("merchant", checkout.merchantId)
-        .set("provider", checkout.request.provider)
-        .set("origin", originOf(context));
-    auto onRow = [checkout = std::move(checkout), &pipeline = context.services.pipeline](auto&, const db::Rows& rows,
-                                                                                         int row) mutable {
-        checkout.request.checkout->engineUrl = rows.text(row, 0);
-        pipeline.submit(std::move(checkout));
-        return Result<void>();
-    };
-    return context.read({.query = {&sql::stages::publicUrl, item, db::Mode::Reads, std::move(onRow)}});
 }
 
 } // namespace

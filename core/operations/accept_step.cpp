@@ -32,7 +32,7 @@ Response refusalOf(std::string_view verdict)
     if (verdict == "not_cancelable")
         return wrongStatus("only an Authorized or AwaitingCustomer payment can be canceled");
     if (verdict == "page_not_cancelable")
-        return wrongStatus("this provider cannot close a payment page; the payment fails when the page expires");
+        return wrongStatus("this provider's page can be canceled only after a failed attempt; otherwise it expires");
     if (verdict == "step_open")
         return wrongStatus("the payment is Processing or Unknown; retry when its open operation has ended");
     if (verdict == "exceeds_authorized")

@@ -76,7 +76,8 @@ Result<db::Rows> readBack(db::Connection& connection, const Batch& batch)
 } // namespace
 
 Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const Options& options,
-                           const std::optional<std::vector<std::int64_t>>& closedProviders)
+                           const std::optional<std::vector<std::int64_t>>& closedProviders,
+                           const std::vector<std::string>& pausedEndpoints)
 {
     const auto encrypted = [&](const providers::TextFields& fields) {
         const Text json = fields.json();
@@ -89,13 +90,15 @@ Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const
         item.set("id", operation->id).set("is_number", request.invoiceIsNumber);
         item.set("account", request.accountId).set("credit_account", request.creditAccountId);
         item.set("customer", request.customerId).set("description", request.description);
-        item.set("method", encrypted(request.method)).set("buyer", encrypted(request.buyer));
+        item.set("method", encrypted(request.method));
+        item.set("buyer",
+                 encrypted(request.checkout ? withPage(request.buyer, request.checkout->page) : request.buyer));
         item.set("checkout", request.checkout ? Text(request.checkout->json()) : std::nullopt);
         item.set("destination", request.destination).set("metadata", request.metadata);
         item.set("refusing_kinds", providers::refusingKinds(operation->subject()));
     }
     items[0].set("instance", options.instance).set("lease", milliseconds(options.lease));
-    items[0].set("closed_providers", closedProviders);
+    items[0].set("closed_providers", closedProviders).set("paused_endpoints", pausedEndpoints);
     return db::runBatch(connection, sql::operations::claim, items);
 }
 
@@ -107,7 +110,8 @@ Result<void> ClaimStep::run(db::Connection& connection, Batch& batch)
     }
     if (fault::at(fault::ClaimBefore))
         return fault::away();
-    const auto won = claimKeys(connection, batch, m_context.options, closedProviders(m_context));
+    const auto won = claimKeys(connection, batch, m_context.options, closedProviders(m_context),
+                               pausedEndpoints(m_context));
     if (!won)
         return won.error();
     if (fault::at(fault::ClaimAfter))
@@ -243,7 +247,7 @@ std::optional<Response> ClaimStep::refusalOf(const Operation& operation, const d
                         .error = {ErrorCode::ProviderUnavailable, "the payment provider is disabled"},
                         .refusingProvider = rows.int64(row, Provider),
                         .providerCause = "disabled"};
-    return refusalIfClosed(m_context, rows.int64(row, Provider));
+    return refusalIfClosed(m_context, rows.int64(row, Provider), kind);
 }
 
 } // namespace tekil::operations

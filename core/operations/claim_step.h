@@ -8,7 +8,8 @@ namespace tekil::operations {
 // Returns the id and provider of each operation whose key was free and that may be executed.
 // Without `closedProviders`, they are being written again after lost commits, and a pause does not stop them.
 Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const Options& options,
-                           const std::optional<std::vector<std::int64_t>>& closedProviders);
+                           const std::optional<std::vector<std::int64_t>>& closedProviders,
+                           const std::vector<std::string>& pausedEndpoints = {});
 
 class ClaimStep : public Step {
 public:

@@ -32,10 +32,15 @@ std::optional<std::string> withoutToken(std::optional<std::string> json, const p
     return json;
 }
 
-// See tekil.follow_provider.
-std::string detailsJson(const providers::StageDetails& stage, const std::optional<SecretsKey>& key)
+// See tekil.follow_provider, tekil.follow_page and tekil.keep_provider_errors.
+std::optional<std::string> detailsJson(const providers::ChargeOutcome& outcome, const std::optional<SecretsKey>& key)
 {
     JsonWriter json;
+    if (outcome.refusal)
+        return json.raw("error", *outcome.refusal).take();
+    if (!outcome.stage)
+        return std::nullopt;
+    const providers::StageDetails& stage = *outcome.stage;
     if (!stage.until.empty())
         json.member("until", stage.until);
     if (!stage.redirectUrl.empty())
@@ -44,6 +49,14 @@ std::string detailsJson(const providers::StageDetails& stage, const std::optiona
         json.member("method", key ? key->encryptToken(*method) : *method);
     if (stage.chargedMinor)
         json.number("chargedMinor", *stage.chargedMinor);
+    if (!stage.lastDeclineCode.empty())
+        json.member("lastDeclineCode", stage.lastDeclineCode);
+    if (!stage.pendingReason.empty())
+        json.member("pendingReason", stage.pendingReason);
+    if (stage.instalments > 0)
+        json.number("instalments", stage.instalments);
+    if (stage.surchargeMinor > 0)
+        json.number("surchargeMinor", stage.surchargeMinor);
     return json.take();
 }
 
@@ -69,7 +82,7 @@ db::Arguments argumentsOf(const Report& report, Uuid instance, const std::option
     item.set("attempt", attempt.number > 0 ? std::optional(attempt.number) : std::nullopt);
     item.set("outcome", nameOf(outcome.kind)).set("reference", details.reference).set("code", details.code);
     item.set("http_status", details.httpStatus).set("response", withoutToken(details.answer, method));
-    item.set("details", details.stage ? std::optional(detailsJson(*details.stage, key)) : std::nullopt);
+    item.set("details", detailsJson(details, key));
     item.set("sent_after_us", wasSent ? std::optional(sentAfterUs) : std::nullopt);
     item.set("is_late", wasSent && details.sentAt >= attempt.deadline);
     return item;

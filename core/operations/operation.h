@@ -100,6 +100,7 @@ public:
         std::int64_t earlierSends = 0; // that may have reached the provider before the takeover
         int spentKeys = 0; // see providers::Subject
         bool isOverdue = false; // likewise
+        bool isHeld = false; // a late inquiry is about an Authorized payment
         std::optional<std::chrono::nanoseconds>
             deferredUntil; // the provider did not execute a request: its Retry-After
         bool lacksToken = false; // this engine cannot decrypt the card token

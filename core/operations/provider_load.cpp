@@ -15,6 +15,20 @@ int retryAfter(const providers::Sender& sender, Waiting waiting)
     return retryAfterSeconds(waiting);
 }
 
+std::optional<Response> refusalIfPaused(const providers::Sender& sender, OperationKind kind)
+{
+    const auto pauses = sender.gate().pauses();
+    const auto pause = pauses.find(nameOf(kind));
+    if (pause == pauses.end())
+        return std::nullopt;
+    Response response{
+        .retryAfterSeconds = static_cast<int>(std::chrono::ceil<std::chrono::seconds>(pause->second).count()),
+        .error = {ErrorCode::ProviderUnavailable, "the payment provider's rate limit is exceeded; retry later"},
+        .refusingProvider = sender.row().id};
+    response.providerCause = nameOf(providers::BreakerCause::RateLimited);
+    return response;
+}
+
 } // namespace
 
 std::vector<ProviderCondition> providerConditions(const Context& context)
@@ -45,11 +59,20 @@ std::vector<std::int64_t> closedProviders(const Context& context)
     return closed;
 }
 
-std::optional<Response> refusalIfClosed(const Context& context, std::int64_t providerId)
+std::vector<std::string> pausedEndpoints(const Context& context)
 {
-    if (std::ranges::count(closedProviders(context), providerId) == 0)
-        return std::nullopt;
+    std::vector<std::string> paused;
+    for (const auto& [id, sender] : context.providers.all())
+        for (const auto& [endpoint, left] : sender.gate().pauses())
+            paused.push_back(std::to_string(id) + " " + endpoint);
+    return paused;
+}
+
+std::optional<Response> refusalIfClosed(const Context& context, std::int64_t providerId, OperationKind kind)
+{
     const providers::Sender sender = context.providers.find(providerId);
+    if (std::ranges::count(closedProviders(context), providerId) == 0)
+        return sender ? refusalIfPaused(sender, kind) : std::nullopt;
     Response response{.retryAfterSeconds = retryAfter(sender, {}),
                       .error = {ErrorCode::Overloaded, "too many payments of this provider are in flight; retry later"},
                       .refusingProvider = providerId,

@@ -43,6 +43,8 @@ void resume(Context& context, Flow& flow, Resumed resumed, Stage stage)
         resumed.request.method = providers::TextFields::fromJson(method.value_or(""));
     if (!resumed.buyer.empty())
         resumed.request.buyer = providers::TextFields::fromJson(buyer.value_or(""));
+    if (!resumed.buyer.empty() && resumed.request.checkout)
+        resumed.request.checkout->page = providers::PageOptions::fromJson(resumed.request.buyer[providers::kPageField]);
     Submission submission{.merchantId = resumed.merchantId,
                           .key = std::move(resumed.key),
                           .request = std::move(resumed.request),
@@ -62,6 +64,8 @@ void resume(Context& context, Flow& flow, Resumed resumed, Stage stage)
     call.earlierSends = resumed.sent;
     call.lacksToken = !method || !buyer;
     call.isOverdue = resumed.isOverdue;
+    call.isHeld = resumed.isHeld;
+    call.spentKeys = resumed.spentKeys;
     call.ifNotFound = resumed.ifNotFound;
     const bool isHandedOver = context.options.queuesPayments && resumed.sent == 0
                               && resumed.origin != Origin::LateInquiry;

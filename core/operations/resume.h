@@ -21,6 +21,8 @@ struct Resumed {
     IfNotFound ifNotFound = IfNotFound::StayUnknown;
     Outcome outcome = {}; // for Stage::Finish
     bool isOverdue = false; // see providers::Subject
+    int spentKeys = 0; // likewise
+    bool isHeld = false; // see Operation::Call
     Origin origin = Origin::Takeover;
 };
 

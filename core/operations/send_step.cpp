@@ -41,8 +41,10 @@ std::optional<Outcome> refusalBeforeSending(const Operation& operation, const Se
 // Whether an inquiry about a page or a hold has anything to record.
 bool isNews(const providers::ChargeOutcome& outcome)
 {
-    return outcome.proof == Proof::Unknown ? outcome.code == "amount_mismatch"
-                                           : outcome.proof != Proof::AwaitingCustomer;
+    if (outcome.proof == Proof::AwaitingCustomer)
+        return outcome.stage && !outcome.stage->lastDeclineCode.empty();
+    return outcome.proof != Proof::Unknown || outcome.code == "amount_mismatch"
+           || (outcome.stage && !outcome.stage->pendingReason.empty());
 }
 
 } // namespace
@@ -85,6 +87,8 @@ void SendStep::sendWith(const OperationPtr& operation, const Sender& sender)
         return finish(operation, *std::move(refusal));
     if (call.ifNotFound == IfNotFound::Send && sender.row().canInquiry)
         return inquire(operation);
+    if (sender.isPaused(operation->request().kind))
+        return retry(operation);
     if (call.lacksToken)
         return notReached(operation, "this engine's secrets key cannot decrypt its card token");
     const bool isNewVersion = std::exchange(call.version, sender.row().version) != sender.row().version;
@@ -213,8 +217,8 @@ void SendStep::inquired(const OperationPtr& operation, providers::InquiryOutcome
 {
     Operation::Call& call = operation->call;
     const bool isFirstSend = call.ifNotFound == IfNotFound::Send, mayResend = call.ifNotFound == IfNotFound::Resend;
-    if (operation->origin == Origin::LateInquiry && startsStages(operation->request().kind) && !isNews(result.charge))
-        return m_flow.advance(operation, Stage::Done); // its next inquiry is scheduled already
+    if (operation->origin == Origin::LateInquiry && startsStages(operation->request().kind))
+        return followStage(operation, std::move(result.charge));
     // Not in the part of a list that was read. That proves nothing, but a re-send under its key returns the outcome.
     const bool isUnlisted = result.charge.code == "incomplete_list";
     const bool isOld = std::chrono::milliseconds(wallClockMs() - providers::timeOfId(operation->id)) > kSureKeyLifetime;
@@ -233,6 +237,33 @@ void SendStep::inquired(const OperationPtr& operation, providers::InquiryOutcome
     if (result.notFound && call.ifNotFound == IfNotFound::Fail)
         outcome.kind = Outcome::Kind::NotFound;
     finish(operation, std::move(outcome));
+}
+
+// The result of an inquiry about a page or a hold, whose next inquiry is scheduled already.
+void SendStep::followStage(const OperationPtr& operation, providers::ChargeOutcome outcome)
+{
+    if (outcome.stage && outcome.stage->pendingReason == providers::kCustomerAction) {
+        outcome.proof = Proof::AwaitingCustomer;
+        outcome.code.reset();
+    }
+    if (!isNews(outcome))
+        return m_flow.advance(operation, Stage::Done);
+    const Sender sender = m_context.providers.find(operation->call.providerId);
+    if (!operation->call.isHeld || outcome.proof != Proof::Authorized || !sender
+        || !sender.adapter().kind().hidesCanceledHolds)
+        return finish(operation, Outcome::of(std::move(outcome), true));
+    const auto done = [this, operation, outcome](providers::InquiryOutcome cancellation) {
+        const bool isCanceled = std::exchange(cancellation.charge.proof, Proof::Lapsed) == Proof::Captured;
+        finish(operation, Outcome::of(isCanceled ? cancellation.charge : outcome, true));
+    };
+    sender.inquire({.subject = {.kind = OperationKind::Cancellation,
+                                .operationId = operation->id,
+                                .amount = operation->request().amount,
+                                .paymentId = operation->id,
+                                .paymentReference = outcome.reference.value_or("")},
+                    .isWanted = [] { return true; },
+                    .onSkipped = [done] { done({}); },
+                    .onOutcome = done});
 }
 
 void SendStep::responded(Operation& operation, const providers::ChargeOutcome& outcome, const Sender& sender)

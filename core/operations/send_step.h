@@ -22,6 +22,7 @@ private:
     void sendWith(const OperationPtr& operation, const providers::Sender& sender);
     void prepare(const OperationPtr& operation, const providers::Sender& sender);
     void inquired(const OperationPtr& operation, providers::InquiryOutcome result);
+    void followStage(const OperationPtr& operation, providers::ChargeOutcome outcome);
     void responded(Operation& operation, const providers::ChargeOutcome& outcome, const providers::Sender& sender);
     void notReached(const OperationPtr& operation, const std::string& why);
     void finish(const OperationPtr& operation, Outcome outcome);

@@ -178,6 +178,8 @@ Sha256 canonicalHash(const PaymentRequest& request)
     if (request.checkout)
         encoder.field(request.checkout->saveMethod ? 'S' : 'R', request.checkout->returnUrl);
     encoder.optionalField('x', request.metadata);
+    if (request.checkout)
+        encoder.optionalField('P', request.checkout->page.json());
     return sha256(encoder.bytes());
 }
 

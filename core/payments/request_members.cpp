@@ -36,6 +36,8 @@ bool passesLuhn(std::string_view digits)
     return sum % 10 == 0;
 }
 
+} // namespace
+
 // A text without letters that starts with 12 to 19 digits with a valid check digit. Any other character may group them,
 // and an expiry date or security code may follow.
 bool isCardNumber(std::string_view text)
@@ -78,8 +80,6 @@ Result<providers::TextFields> readFields(const std::string& member, const JsonVa
     }
     return fields;
 }
-
-} // namespace
 
 Error wrong(std::string_view member, std::string_view what, ErrorCode code)
 {

@@ -27,6 +27,10 @@ Result<Currency> readCurrency(const JsonValue& currency);
 Result<Money> readAmount(const JsonValue& amount, const JsonValue& currency);
 Result<std::int64_t> readAccount(std::string_view member, const JsonValue& value);
 
+// An object of strings with only these names.
+Result<providers::TextFields> readFields(const std::string& member, const JsonValue& value,
+                                         std::span<const std::string_view> names);
+bool isCardNumber(std::string_view text);
 // These two refuse a card number.
 Result<std::string> readDestination(const JsonValue& value);
 Result<providers::TextFields> readPaymentMethod(const JsonValue& value);

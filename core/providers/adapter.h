@@ -28,6 +28,8 @@ struct Kind {
     bool cancelsPages = true; // an open payment page can be closed
     bool repeatsPages = false; // without idempotency, a page whose response was lost is simply created again
     int inquiriesPerMinute = 1'200; // at most, about open pages and holds
+    bool limitsEachEndpoint = false; // a throttled call says nothing about other calls
+    bool hidesCanceledHolds = false; // only a cancellation's inquiry shows that a hold was released
 };
 
 // Report::Status::Done in Tekil's provider protocol.
@@ -56,11 +58,14 @@ struct Subject {
     TextFields buyer = {};
     Uuid paymentId = {}; // this and the next one name the charge, hold or page that it acts on
     std::string paymentReference = {};
-    int spentKeys = 0; // idempotency keys of its preparation under which the provider replays an error
-    Checkout checkout = {}; // in an inquiry about a page that exists, only isManual is set
+    int spentKeys = 0; // idempotency keys under which the provider replays an error
+    Checkout checkout = {}; // once the page exists, only isManual and offersInstalments are set
     bool isOverdue = false; // the page expired so long ago that a payment begun on it has ended too
     std::string destination = {}; // a withdrawal's token; empty for the provider account's default
 };
+
+// The reason of a Pending report while the customer has yet to pay.
+inline constexpr const char* kCustomerAction = "customer_action";
 
 // A response or event in Tekil's terms.
 struct Report {
@@ -96,6 +101,10 @@ struct Report {
     std::string until = {}; // RFC 3339: the end of the hold or of the page
     std::string redirectUrl = {};
     TextFields method = {}; // token and customer of the card that a checkout saved
+    std::string lastDeclineCode = {}; // of the latest attempt on an unpaid page
+    std::string price = {}; // the order's part of `amount`, if that may include a surcharge for instalments
+    int instalments = 0;
+    std::string message = {}, parameter = {}, requestId = {}; // the provider's explanation of an error
 };
 
 // One kind of operation at one provider.
@@ -114,6 +123,8 @@ public:
     virtual http::OutRequest inquiry(const Subject& subject) const = 0;
     // Ends a Prepared operation for good. A flow that reports Prepared must implement it.
     virtual std::optional<http::OutRequest> cancellation(const Subject& /*subject*/) const { return std::nullopt; }
+    // Whether it may be sent under a new key once the provider replays a 5xx. Only if it cannot take effect twice.
+    virtual bool takesNewKey() const { return false; }
     // A request's body as it is stored with the attempt, without tokens or personal data. A re-send builds it again.
     virtual std::string mask(const Subject& /*subject*/, std::string body) const { return body; }
 

@@ -3,6 +3,7 @@
 #include "core/base/clock.h"
 #include "core/base/json.h"
 #include "core/providers/backoff_rules.h"
+#include "core/providers/error_message.h"
 #include "core/providers/generic/generic_adapter.h"
 
 #include <algorithm>
@@ -13,7 +14,7 @@ namespace {
 
 constexpr std::size_t kMaxReferenceLength = 200;
 constexpr std::size_t kMaxCodeLength = 64;
-constexpr std::size_t kMaxAliases = 8;
+constexpr std::size_t kMaxAliases = 128; // iyzico has an id for each basket item
 
 std::optional<std::string> textMember(const JsonValue& object, std::string_view name, std::size_t maxLength)
 {
@@ -75,11 +76,25 @@ void applyStage(const Report& report, const Subject& subject, ChargeOutcome& out
     }
 }
 
+// What the customer paid for instalments on top of the right price; otherwise 0.
+std::int64_t surchargeOf(const Report& report, const Subject& subject)
+{
+    if (!subject.checkout.offersInstalments || report.status != Status::Done
+        || !isSameMoney({.amount = report.price, .currency = report.currency}, subject.amount))
+        return 0;
+    const auto paid = minorFromDecimal(report.amount, subject.amount.currency().exponent());
+    return paid && *paid > subject.amount.minor() && *paid <= kMaxAmountMinor ? *paid - subject.amount.minor() : 0;
+}
+
 StageDetails stageDetailsOf(const Report& report, const Subject& subject)
 {
     StageDetails details{.until = upTo(kMaxCodeLength, report.until).value_or(""),
                          .redirectUrl = isPageUrl(report.redirectUrl) ? report.redirectUrl : "",
-                         .method = report.method};
+                         .method = report.method,
+                         .lastDeclineCode = upTo(kMaxCodeLength, report.lastDeclineCode).value_or(""),
+                         .pendingReason = report.status == Status::Pending ? report.code : "",
+                         .instalments = report.instalments,
+                         .surchargeMinor = surchargeOf(report, subject)};
     const Currency currency = subject.amount.currency();
     if (const auto minor = minorFromDecimal(report.amount, currency.exponent());
         minor && report.status == Status::Done && report.currency == currency.code())
@@ -104,7 +119,8 @@ void applyReport(const Report& report, const Subject& subject, ChargeOutcome& ou
         outcome.stage = stageDetailsOf(report, subject);
     if (startsStages(subject.kind) && isStageStatus(report.status)) {
         applyStage(report, subject, outcome);
-    } else if (report.status == Status::Done && isSameMoney(report, subject.amount)) {
+    } else if (report.status == Status::Done
+               && (isSameMoney(report, subject.amount) || surchargeOf(report, subject) > 0)) {
         outcome.proof = Proof::Captured;
         outcome.code.reset(); // what was assumed of the answer until it was read
     } else if (report.status == Status::Done || report.status == Status::Pending) {
@@ -136,6 +152,22 @@ std::optional<std::chrono::seconds> retryAfterOf(const http::Answered& answered)
 {
     const auto values = answered.headers.values("Retry-After");
     return values.empty() ? std::nullopt : parseRetryAfter(values.front(), std::chrono::seconds(wallClockMs() / 1'000));
+}
+
+bool isToken(std::string_view text)
+{
+    return std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; });
+}
+
+JsonWriter& addExplanation(JsonWriter& json, const Report& error)
+{
+    if (!error.message.empty())
+        json.member("message", error.message);
+    if (upTo(kMaxReferenceLength, error.parameter))
+        json.member("parameter", error.parameter);
+    if (upTo(kMaxReferenceLength, error.requestId))
+        json.member("requestId", error.requestId);
+    return json;
 }
 
 struct Reading {
@@ -175,6 +207,9 @@ Reading read(const Adapter& adapter, const http::Answered& answered, const Subje
                     {}};
     if (!flow.isAuthentic(body, isInquiry, apiSecret))
         reading.report.status = Status::Unverified;
+    reading.report.message = safeMessage(std::move(reading.report.message), subject);
+    if (const std::string* id = answered.headers.find("Request-Id"); id && answered.status >= 400 && isToken(*id))
+        reading.report.requestId = *id;
     const bool isSuccess = answered.status == 200 || (answered.status == 201 && !isInquiry);
     reading.isTekilObject = adapter.speaksTekilProtocol() && isSuccess && body.isObject();
     ChargeOutcome& outcome = reading.outcome;
@@ -195,8 +230,12 @@ Reading read(const Adapter& adapter, const http::Answered& answered, const Subje
 void refuse(const Report& report, ChargeOutcome& outcome)
 {
     outcome.proof = Proof::Refused;
-    if (const auto code = upTo(kMaxCodeLength, report.code))
+    JsonWriter json;
+    if (const auto code = upTo(kMaxCodeLength, report.code)) {
         outcome.code = "refused_" + *code;
+        json.member("code", *code);
+    }
+    outcome.refusal = addExplanation(json, report).take();
 }
 
 bool wasNotExecuted(const Report& report)
@@ -290,6 +329,8 @@ ChargeOutcome classify(const Adapter& adapter, const http::Outcome& outcome, con
         applyReport(report, charge.subject, result);
     else
         applyError(report, charge.subject, isListed, charge.firstAttempt, result);
+    if (result.isReplayedError && adapter.flowOf(charge.subject).takesNewKey())
+        result.code = "replayed_error"; // recovery.take_over counts these as spent keys
     return std::move(result);
 }
 
@@ -371,7 +412,7 @@ std::string reportJson(const Report& report)
         aliases.append(aliases.empty() ? "" : ",").append(quoteJson(alias));
     if (!aliases.empty())
         json.raw("otherReferences", "[" + aliases + "]");
-    return json.take();
+    return addExplanation(json, report).take();
 }
 
 std::vector<std::string> aliasesOf(const JsonValue& object)

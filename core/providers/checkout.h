@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/json.h"
+#include "core/providers/page_options.h"
 
 namespace tekil::providers {
 
@@ -10,12 +11,19 @@ struct Checkout {
     bool saveMethod = false;
     bool isManual = false; // the page only authorizes
     std::string engineUrl = {}; // where the customer's browser reaches this engine, without a final slash
+    std::string paymentMethods = {}; // the provider's setting at the claim, separated by commas; empty: cards
+    bool offersInstalments = false; // known also after `page` is erased
+    PageOptions page = {}; // not part of json()
 
     // As in tekil.idempotency_record.checkout.
     std::string json() const
     {
         JsonWriter object;
         object.member("returnUrl", returnUrl).boolean("saveMethod", saveMethod).boolean("isManual", isManual);
+        if (!paymentMethods.empty())
+            object.member("paymentMethods", paymentMethods);
+        if (offersInstalments)
+            object.boolean("offersInstalments", true);
         return object.member("engineUrl", engineUrl).take();
     }
 
@@ -27,7 +35,9 @@ struct Checkout {
         return Checkout{.returnUrl = std::string(object->textOf("returnUrl")),
                         .saveMethod = object->at("saveMethod").boolean,
                         .isManual = object->at("isManual").boolean,
-                        .engineUrl = std::string(object->textOf("engineUrl"))};
+                        .engineUrl = std::string(object->textOf("engineUrl")),
+                        .paymentMethods = std::string(object->textOf("paymentMethods")),
+                        .offersInstalments = object->at("offersInstalments").boolean};
     }
 };
 

@@ -82,6 +82,9 @@ struct StageDetails {
     std::string until = {}, redirectUrl = {};
     TextFields method = {};
     std::optional<std::int64_t> chargedMinor = {}; // with amount_mismatch, if the currency is right
+    std::string lastDeclineCode = {}, pendingReason = {};
+    int instalments = 0;
+    std::int64_t surchargeMinor = 0; // captured on top of the amount
 };
 
 struct ChargeOutcome {
@@ -97,6 +100,7 @@ struct ChargeOutcome {
     std::vector<std::string> aliases = {}; // the provider's ids of the charge besides `reference`
     bool isReplayedError = false; // a 5xx that the provider has stored under the idempotency key
     std::optional<StageDetails> stage = {};
+    std::optional<std::string> refusal = {}; // JSON: the provider's explanation, for the merchant
 
     bool reachedProvider() const { return proof != Proof::NotSent || httpStatus.has_value(); }
     bool isForbidden() const { return proof == Proof::NotSent && httpStatus == 403; } // the key lacks a permission

@@ -19,6 +19,7 @@ void ProviderGate::setRules(const BreakerRules& rules, std::size_t maxAsking, co
 {
     const std::lock_guard lock(m_mutex);
     m_breaker.setRules(rules);
+    m_rules = rules;
     m_maxAsking = maxAsking;
     m_rate.setRates(rates);
 }
@@ -62,13 +63,21 @@ BreakerCause ProviderGate::cause() const
     return m_breaker.cause();
 }
 
-bool ProviderGate::ended(const ChargeOutcome& outcome, std::chrono::nanoseconds took)
+bool ProviderGate::ended(const ChargeOutcome& outcome, std::chrono::nanoseconds took, std::string_view endpoint)
 {
     const std::lock_guard lock(m_mutex);
     m_usual = m_measured ? m_usual + (took - m_usual) / kSmoothing : took;
     m_measured = true;
     const auto now = bootTime();
     const bool wasOpen = m_breaker.state(now) == BreakerState::Open;
+    if (!endpoint.empty() && outcome.backoff == BreakerCause::RateLimited) {
+        m_throttled.try_emplace(std::string(endpoint), m_rules)
+            .first->second.trip(now, BreakerCause::RateLimited, outcome.retryAfter);
+        m_breaker.answered(now);
+        return false;
+    }
+    if (const auto throttled = m_throttled.find(endpoint); throttled != m_throttled.end())
+        throttled->second.answered(now);
     if (const auto cause = backoffCause(outcome))
         m_breaker.trip(now, *cause, outcome.retryAfter);
     else if (outcome.httpStatus == 403 && outcome.proof != Proof::Refused) // may concern one payment, so it only counts
@@ -78,6 +87,16 @@ bool ProviderGate::ended(const ChargeOutcome& outcome, std::chrono::nanoseconds 
     else
         m_breaker.answered(now);
     return !wasOpen && m_breaker.state(now) == BreakerState::Open;
+}
+
+std::map<std::string, std::chrono::nanoseconds, std::less<>> ProviderGate::pauses() const
+{
+    const std::lock_guard lock(m_mutex);
+    std::map<std::string, std::chrono::nanoseconds, std::less<>> paused;
+    for (const auto& [endpoint, breaker] : m_throttled)
+        if (const auto left = breaker.opensIn(bootTime()); left.count() > 0)
+            paused.emplace(endpoint, left);
+    return paused;
 }
 
 void ProviderGate::unreached()

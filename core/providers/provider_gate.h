@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <deque>
 #include <functional>
+#include <map>
 #include <mutex>
 
 namespace tekil::providers {
@@ -14,7 +15,10 @@ namespace tekil::providers {
 class ProviderGate {
 public:
     // At most maxAsking inquiries at a time, so that a crowd of them leaves connections to new charges.
-    ProviderGate(const BreakerRules& rules, std::size_t maxAsking) : m_breaker(rules), m_maxAsking(maxAsking) {}
+    ProviderGate(const BreakerRules& rules, std::size_t maxAsking)
+        : m_breaker(rules), m_rules(rules), m_maxAsking(maxAsking)
+    {
+    }
     void setRules(const BreakerRules& rules, std::size_t maxAsking, const Rates& rates);
 
     BreakerState state() const;
@@ -26,7 +30,10 @@ public:
     std::optional<std::chrono::nanoseconds> takeTurn();
 
     // What became of a call, and how long it took. True: this opened the breaker.
-    bool ended(const ChargeOutcome& outcome, std::chrono::nanoseconds took);
+    // With an endpoint, a throttled call pauses only that one.
+    bool ended(const ChargeOutcome& outcome, std::chrono::nanoseconds took, std::string_view endpoint = {});
+    // The paused endpoints, and for how much longer.
+    std::map<std::string, std::chrono::nanoseconds, std::less<>> pauses() const;
     void unreached(); // no connection was had
     // A moving estimate of the time from the call to its end; silence counts with its time-out.
     std::chrono::milliseconds usual() const;
@@ -40,6 +47,8 @@ public:
 private:
     mutable std::mutex m_mutex;
     CircuitBreaker m_breaker;
+    std::map<std::string, CircuitBreaker, std::less<>> m_throttled; // by endpoint
+    BreakerRules m_rules;
     RateLimit m_rate;
     std::size_t m_maxAsking;
     std::size_t m_asking = 0;

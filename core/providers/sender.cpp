@@ -108,32 +108,36 @@ std::unique_ptr<Slot> Sender::takeReady() const
 
 void Sender::send(std::unique_ptr<Slot> slot, Charge charge, OnOutcome onOutcome) const
 {
-    std::move(*slot).charge(std::move(charge), [self = *this, onOutcome = std::move(onOutcome)](ChargeOutcome outcome) {
-        if (outcome.reachedProvider())
-            self.record(outcome, bootTime() - outcome.sentAt);
-        onOutcome(std::move(outcome));
-    });
+    const OperationKind kind = charge.subject.kind;
+    std::move(*slot).charge(std::move(charge),
+                            [self = *this, kind, onOutcome = std::move(onOutcome)](ChargeOutcome outcome) {
+                                if (outcome.reachedProvider())
+                                    self.record(outcome, bootTime() - outcome.sentAt, nameOf(kind));
+                                onOutcome(std::move(outcome));
+                            });
 }
 
 void Sender::inquire(Inquiry inquiry) const
 {
-    const auto call = [self = *this, inquiry] {
-        const auto read = [self, inquiry, began = bootTime()](const http::Outcome& outcome) {
+    const Flow& flow = m_adapter->flowOf(inquiry.subject);
+    const auto cancellation = inquiry.cancels ? flow.cancellation(inquiry.subject) : std::nullopt;
+    const http::OutRequest request = cancellation ? *cancellation : flow.inquiry(inquiry.subject);
+    const std::string endpoint = request.path.substr(0, request.path.find('?'));
+    const auto call = [self = *this, inquiry, request, endpoint] {
+        const auto read = [self, inquiry, endpoint, began = bootTime()](const http::Outcome& outcome) {
             const bool isLost = fault::at(inquiry.cancels ? fault::CancelAfter : fault::InquiryAfter);
             InquiryOutcome result = classifyInquiry(self.adapter(), isLost ? lost() : outcome, inquiry.subject,
                                                     self.row().credentials.apiSecret);
-            self.record(result.charge, bootTime() - began);
+            self.record(result.charge, bootTime() - began, endpoint);
             self.m_gate->asked();
             inquiry.onOutcome(std::move(result));
         };
         if (fault::at(fault::InquiryBefore))
             return read(lost());
-        const Flow& flow = self.adapter().flowOf(inquiry.subject);
-        const auto cancellation = inquiry.cancels ? flow.cancellation(inquiry.subject) : std::nullopt;
-        self.m_provider->call(cancellation ? *cancellation : flow.inquiry(inquiry.subject), read);
+        self.m_provider->call(request, read);
     };
-    m_gate->ask([self = *this, call, inquiry = std::move(inquiry)] {
-        if (inquiry.isWanted() && self.inTurn(call))
+    m_gate->ask([self = *this, call, endpoint, inquiry = std::move(inquiry)] {
+        if (inquiry.isWanted() && !self.m_gate->pauses().contains(endpoint) && self.inTurn(call))
             return true;
         inquiry.onSkipped();
         return false;
@@ -176,9 +180,13 @@ void Sender::testConnection(std::function<void(std::string, std::string)> onResu
     });
 }
 
-void Sender::record(const ChargeOutcome& outcome, std::chrono::nanoseconds duration) const
+void Sender::record(const ChargeOutcome& outcome, std::chrono::nanoseconds duration, std::string_view endpoint) const
 {
-    if (m_gate->ended(outcome, duration))
+    if (!m_adapter->kind().limitsEachEndpoint)
+        endpoint = {};
+    if (!endpoint.empty() && outcome.backoff == BreakerCause::RateLimited && !m_gate->pauses().contains(endpoint))
+        spdlog::warn("provider {}: rate limit exceeded, pausing {}", row().name, endpoint);
+    if (m_gate->ended(outcome, duration, endpoint))
         spdlog::warn("provider {}: circuit breaker open for {} s ({}, {})", row().name,
                      std::chrono::ceil<std::chrono::seconds>(m_gate->opensIn()).count(), nameOf(m_gate->cause()),
                      outcome.httpStatus ? "HTTP " + std::to_string(*outcome.httpStatus) : "no response");

@@ -23,6 +23,9 @@ public:
     const ProviderRow& row() const { return *m_row; }
     const ProviderGate& gate() const { return *m_gate; }
 
+    // Whether the provider has throttled this kind of operation alone.
+    bool isPaused(OperationKind kind) const { return m_gate->pauses().contains(nameOf(kind)); }
+
     // The body to store with the attempt. Nothing if the provider cannot be asked to do this.
     std::optional<std::string> bodyOf(const Subject& subject) const;
     // Whether the operation has two steps at this provider, even if the first one is done.
@@ -41,7 +44,7 @@ public:
         Subject subject;
         bool cancels = false; // an unconfirmed charge is cancelled instead of asked for
         std::function<bool()> isWanted; // checked when its turn comes
-        std::function<void()> onSkipped; // no longer wanted, or the breaker is open
+        std::function<void()> onSkipped; // no longer wanted, or the provider may not be called now
         std::function<void(InquiryOutcome)> onOutcome;
     };
     void inquire(Inquiry inquiry) const;
@@ -58,7 +61,8 @@ public:
 private:
     // Runs `work` when the rate limit allows. False if the breaker or the rate limit refuses.
     bool inTurn(std::function<void()> work) const;
-    void record(const ChargeOutcome& outcome, std::chrono::nanoseconds duration) const;
+    // The endpoint is an operation's kind, or an inquiry's path.
+    void record(const ChargeOutcome& outcome, std::chrono::nanoseconds duration, std::string_view endpoint = {}) const;
 
     http::Loop* m_loop = nullptr;
     std::shared_ptr<const ProviderRow> m_row;

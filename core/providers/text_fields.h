@@ -21,6 +21,7 @@ public:
 
     void add(std::string name, std::string value) { m_fields.emplace_back(std::move(name), std::move(value)); }
     bool empty() const { return m_fields.empty(); }
+    const auto& all() const { return m_fields; }
 
     // Empty if it is absent.
     std::string_view operator[](std::string_view name) const

@@ -58,7 +58,8 @@ enum Column {
     ProviderName,
     Checkout,
     IsNew,
-    Destination
+    Destination,
+    SpentKeys
 };
 
 bool isOpen(const providers::Sender& sender)
@@ -95,7 +96,8 @@ operations::Resumed resumedAt(const db::Rows& rows, int row)
             .paymentReference = text(PaymentReference),
             .openAttempt = static_cast<int>(rows.optionalInt64(row, OpenAttempt).value_or(0)),
             .sent = rows.int64(row, Sent),
-            .providerVersion = static_cast<std::int32_t>(rows.int64(row, ProviderVersion))};
+            .providerVersion = static_cast<std::int32_t>(rows.int64(row, ProviderVersion)),
+            .spentKeys = static_cast<int>(rows.int64(row, SpentKeys))};
 }
 
 } // namespace

@@ -23,7 +23,9 @@ operations::Resumed inquiryAt(const db::Rows& rows, int row)
         Kind,
         Invoice,
         IsManual,
-        IsOverdue
+        IsOverdue,
+        IsHeld,
+        OffersInstalments
     };
     const auto currency = Currency::fromCode(rows.text(row, CurrencyCode));
     const auto kind = operationKindFromName(rows.text(row, Kind));
@@ -32,7 +34,8 @@ operations::Resumed inquiryAt(const db::Rows& rows, int row)
                                 .amount = Money(rows.int64(row, Amount), *currency),
                                 .kind = *kind};
     if (kind == OperationKind::Checkout)
-        request.checkout = providers::Checkout{.isManual = rows.boolean(row, IsManual)};
+        request.checkout = providers::Checkout{.isManual = rows.boolean(row, IsManual),
+                                               .offersInstalments = rows.boolean(row, OffersInstalments)};
     return {.operationId = rows.uuid(row, Id),
             .merchantId = rows.int64(row, Merchant),
             .key = std::string(rows.text(row, Key)),
@@ -40,6 +43,7 @@ operations::Resumed inquiryAt(const db::Rows& rows, int row)
             .request = std::move(request),
             .reference = std::string(rows.optionalText(row, Reference).value_or("")),
             .isOverdue = rows.boolean(row, IsOverdue),
+            .isHeld = rows.boolean(row, IsHeld),
             .origin = operations::Origin::LateInquiry};
 }
 

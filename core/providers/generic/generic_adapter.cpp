@@ -45,7 +45,9 @@ Report readObject(const JsonValue& object, OperationKind kind)
             .reference = stringOf(object, "providerReference"),
             .amount = std::string(object.textOf("amount")),
             .currency = stringOf(object, "currency"),
-            .code = stringOf(object, status == Status::Returned ? "returnCode" : "declineCode"),
+            .code = stringOf(object, status == Status::Returned  ? "returnCode"
+                                     : status == Status::Pending ? "pendingReason"
+                                                                 : "declineCode"),
             .until = stringOf(object, status == Status::Authorized ? "authorizedUntil" : "expiresAt"),
             .redirectUrl = stringOf(object, "redirectUrl"),
             .method = savedMethodOf(object)};
@@ -134,13 +136,26 @@ public:
 private:
     Report readError(int status, const JsonValue& body, const Subject& subject) const
     {
-        Report report{.kind = subject.kind, .providerStatus = std::string(body.textOf("type"))};
+        Report report{.kind = subject.kind,
+                      .code = stringOf(body, "code"),
+                      .providerStatus = std::string(body.textOf("type")),
+                      .message = stringOf(body, "detail")};
         report.status = classifyError(status, report);
         return report;
     }
 
     std::string m_path;
     AddMembers m_addMembers;
+};
+
+class CheckoutFlow : public GenericFlow {
+public:
+    CheckoutFlow() : GenericFlow("/checkouts", addCheckout) {}
+
+    Result<void> check(const Subject& subject) const override
+    {
+        return subject.checkout.page.checkSupported("a generic provider", {});
+    }
 };
 
 class WithdrawalFlow : public GenericFlow {
@@ -204,7 +219,7 @@ private:
     GenericFlow m_charge{"/charges", addInvoice};
     GenericFlow m_refund{"/refunds", addOriginal};
     GenericFlow m_authorization{"/authorizations", addInvoice};
-    GenericFlow m_checkout{"/checkouts", addCheckout};
+    CheckoutFlow m_checkout;
     GenericFlow m_capture{"/captures", addOriginal};
     GenericFlow m_cancellation{"/cancellations", addOriginal};
     WithdrawalFlow m_withdrawal;

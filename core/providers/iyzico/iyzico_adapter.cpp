@@ -23,7 +23,9 @@ public:
                                     .needsSecret = true,
                                     .cancelsPages = false,
                                     .repeatsPages = true,
-                                    .inquiriesPerMinute = 90};
+                                    .inquiriesPerMinute = 90,
+                                    .limitsEachEndpoint = true,
+                                    .hidesCanceledHolds = true};
         return kKind;
     }
 

@@ -3,6 +3,8 @@
 #include "core/providers/iyzico/iyzico_flow.h"
 #include "core/providers/iyzico/iyzico_requests.h"
 
+#include <algorithm>
+
 namespace tekil::providers::iyzico {
 
 namespace {
@@ -12,9 +14,26 @@ using Status = Report::Status;
 constexpr const char* kForms = "/payment/iyzipos/checkoutform/";
 constexpr std::string_view kNoPaymentYet = "5122"; // second-hand; an unknown token has another code
 
-bool hasToken(const Subject& subject)
+Result<void> checkPage(const Subject& subject)
 {
-    return subject.reference.find_first_not_of("0123456789") != std::string::npos;
+    const PageOptions& page = subject.checkout.page;
+    const auto isOffered = [](int count) { return count <= 4 || count == 6 || count == 9 || count == 12; };
+    if (!isOneOf(page.language(), {"", "tr", "en"}))
+        return Error{ErrorCode::RequestInvalid, "checkout.locale: iyzico's form is in tr or en"};
+    if (!std::ranges::all_of(page.instalments, isOffered))
+        return Error{ErrorCode::RequestInvalid, "checkout.instalments: iyzico offers 1, 2, 3, 4, 6, 9 and 12"};
+    if (subject.checkout.offersInstalments && subject.amount.currency().code() != "TRY")
+        return Error{ErrorCode::RequestInvalid, "checkout.instalments: are offered only in TRY"};
+    return page.checkSupported(
+        "iyzico", {"locale", "productName", "email", "customer", "items", "instalments", "shippingAddress"});
+}
+
+// Failed 3-D Secure may have no code, only an mdStatus other than 1.
+std::string declineOf(const JsonValue& body, const std::string& code)
+{
+    if (!code.empty())
+        return code;
+    return isOneOf(body.textOf("mdStatus"), {"", "1"}) ? "declined" : "authentication_failed";
 }
 
 // Empty unless the lifetime is a plausible number of seconds.
@@ -30,14 +49,15 @@ std::string endOfForm(const JsonValue& form)
 }
 
 // The customer may be able to try again, even after a failure, so only time ends a form.
-Report unpaid(const Subject& subject, std::string providerStatus)
+Report unpaid(const Subject& subject, std::string providerStatus, std::string declineCode = {})
 {
     return {.status = subject.isOverdue ? Status::Lapsed : Status::Pending,
             .kind = OperationKind::Checkout,
             .operationId = subject.operationId.text(),
             .reference = subject.reference,
-            .code = subject.isOverdue ? "" : "customer_action",
-            .providerStatus = std::move(providerStatus)};
+            .code = subject.isOverdue ? "" : kCustomerAction,
+            .providerStatus = std::move(providerStatus),
+            .lastDeclineCode = std::move(declineCode)};
 }
 
 class IyzicoCheckout : public IyzicoFlow {
@@ -49,6 +69,8 @@ public:
         if (subject.checkout.engineUrl.empty())
             return Error{ErrorCode::RequestInvalid,
                          "checkout: iyzico needs the provider's public URL, or a valid Host header"};
+        if (auto valid = checkPage(subject); !valid)
+            return valid;
         return checkBuyer(subject);
     }
 
@@ -61,7 +83,7 @@ public:
     // Without the token, only a payment can be found, such as one made before a restore.
     http::OutRequest inquiry(const Subject& subject) const override
     {
-        if (!hasToken(subject))
+        if (!isFormToken(subject.reference))
             return jsonRequest("POST", "/payment/detail", detailBody(subject));
         return jsonRequest("POST", std::string(kForms) + "auth/ecom/detail", formDetailBody(subject));
     }
@@ -75,9 +97,10 @@ public:
     {
         Report report = IyzicoFlow::readInquiry(status, body, subject);
         const bool isFailure = body.textOf("status") == "failure" && (status == 200 || status / 100 == 4);
-        if (isFailure && hasToken(subject) && report.operationId == subject.operationId.text()
+        if (isFailure && isFormToken(subject.reference) && report.operationId == subject.operationId.text()
             && (report.code == kNoPaymentYet || body.textOf("paymentStatus") == "FAILURE"))
-            return unpaid(subject, "failure " + report.code);
+            return unpaid(subject, "failure " + report.code,
+                          report.code == kNoPaymentYet ? "" : declineOf(body, report.code));
         return report;
     }
 
@@ -114,12 +137,17 @@ private:
     Report readDetail(const JsonValue& body, const Subject& subject) const override
     {
         Report report = readPaymentDetail(body, subject);
-        const bool isInReview = report.status == Status::Pending && body.textOf("paymentStatus") == "SUCCESS";
+
         if (report.operationId != subject.operationId.text() || report.status == Status::Unrecognized)
             return {.providerStatus = report.providerStatus};
-        if (report.status == Status::Declined || (report.status == Status::Pending && !isInReview))
+        if (report.status == Status::Declined)
+            return unpaid(subject, report.providerStatus, declineOf(body, report.code));
+        if (report.code == kCustomerAction)
             return unpaid(subject, report.providerStatus);
-        if (isInReview) {
+        report.price = body.textOf("price");
+        if (const auto count = minorFromDecimal(body.textOf("installment"), 0); count && *count > 1 && *count < 100)
+            report.instalments = static_cast<int>(*count);
+        if (report.status == Status::Pending) {
             report.reference = subject.reference;
             report.aliases.clear();
         } else if (!body.textOf("cardToken").empty() && !body.textOf("cardUserKey").empty()) {

@@ -62,6 +62,18 @@ std::string endOfHold(const Uuid& payment)
     return rfc3339((timeOfId(payment) + kHoldMs) * 1'000);
 }
 
+// The unfinished states of "Webhook". Empty for any other.
+const char* pendingReasonOf(std::string_view state)
+{
+    if (state == "INIT_BANK_TRANSFER")
+        return "bank_transfer";
+    if (state == "PENDING_CREDIT")
+        return "credit_approval";
+    const bool isBegun = isOneOf(
+        state, {"INIT_THREEDS", "CALLBACK_THREEDS", "BKM_POS_SELECTED", "INIT_APM", "INIT_CREDIT", "INIT_CONTACTLESS"});
+    return isBegun ? kCustomerAction : "";
+}
+
 // What an approved payment is, by its phase. Without one, it is what was asked for.
 Status statusOfPhase(std::string_view phase, const Subject& subject)
 {
@@ -81,6 +93,11 @@ bool isOneOf(std::string_view code, Names codes)
 bool isSuccess(const JsonValue& body)
 {
     return body.textOf("status") == "success";
+}
+
+bool isFormToken(std::string_view reference)
+{
+    return reference.find_first_not_of("0123456789") != std::string_view::npos;
 }
 
 // "Response Signature Validation".
@@ -110,7 +127,10 @@ std::string retryTypeOf(const JsonValue& error)
 
 http::OutRequest jsonRequest(std::string method, std::string path, std::string body)
 {
-    return {std::move(method), std::move(path), {{"Content-Type", "application/json"}}, std::move(body)};
+    return {std::move(method),
+            std::move(path),
+            {{"Content-Type", "application/json"}, {"Accept", "application/json"}},
+            std::move(body)};
 }
 
 // The SDK sends and signs an empty object with a GET.
@@ -126,7 +146,7 @@ Result<void> checkBuyer(const Subject& subject)
 {
     std::string missing;
     for (const std::string_view name : kBuyerMembers)
-        if (subject.buyer[name].empty())
+        if (buyerField(subject, name).empty())
             missing.append(missing.empty() ? "" : ", ").append(name);
     return missing.empty() ? Result<void>() : Error{ErrorCode::RequestInvalid, "buyer: iyzico needs " + missing};
 }
@@ -137,6 +157,7 @@ Subject maskedPayment(const Subject& subject)
                    .amount = subject.amount,
                    .invoiceId = subject.invoiceId,
                    .checkout = subject.checkout};
+    masked.checkout.page = subject.checkout.page.masked();
     for (const char* name : {"token", "customer"})
         masked.method.add(name, "***");
     for (const std::string_view name : kBuyerMembers)
@@ -147,11 +168,11 @@ Subject maskedPayment(const Subject& subject)
 // An inquiry's conversationId only echoes the inquiry, so the basket id names the payment where there is one.
 Report readPayment(const JsonValue& body, const Subject& subject)
 {
-    const std::string_view fraud = body.textOf("fraudStatus");
-    return {.status = fraud == "1"    ? statusOfPhase(body.textOf("phase"), subject)
-                      : fraud == "0"  ? Status::Pending
-                      : fraud == "-1" ? Status::Declined
-                                      : Status::Unrecognized,
+    const std::string_view fraud = body.textOf("fraudStatus"); // 2: approved after a review
+    return {.status = isOneOf(fraud, {"1", "2"}) ? statusOfPhase(body.textOf("phase"), subject)
+                      : fraud == "0"             ? Status::Pending
+                      : fraud == "-1"            ? Status::Declined
+                                                 : Status::Unrecognized,
             .kind = subject.kind,
             .operationId = std::string(body.textOf(body.textOf("basketId").empty() ? "conversationId" : "basketId")),
             .reference = std::string(body.textOf("paymentId")),
@@ -171,10 +192,9 @@ Report readPaymentDetail(const JsonValue& body, const Subject& subject)
     const std::string_view state = body.textOf("paymentStatus");
     if (state == "SUCCESS")
         return report;
-    report.status = state == "FAILURE"                                     ? Status::Declined
-                    : isOneOf(state, {"INIT_THREEDS", "CALLBACK_THREEDS"}) ? Status::Pending
-                                                                           : Status::Unrecognized;
-    report.code = report.status == Status::Pending ? "customer_action" : body.textOf("errorCode");
+    const std::string_view reason = pendingReasonOf(state);
+    report.status = state == "FAILURE" ? Status::Declined : !reason.empty() ? Status::Pending : Status::Unrecognized;
+    report.code = report.status == Status::Pending ? reason : body.textOf("errorCode");
     report.providerStatus = state;
     return report;
 }
@@ -220,7 +240,8 @@ Report IyzicoFlow::readFailure(int status, const JsonValue& body, const Subject&
     Report report{.kind = subject.kind,
                   .operationId = id.empty() ? subject.operationId.text() : std::string(id),
                   .code = std::string(body.textOf("errorCode")),
-                  .providerStatus = errorTypeOf(body)};
+                  .providerStatus = errorTypeOf(body),
+                  .message = std::string(body.textOf("errorMessage"))};
     report.status = classifyError(status, report);
     return report;
 }

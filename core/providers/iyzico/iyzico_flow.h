@@ -19,6 +19,7 @@ inline constexpr std::string_view kHttp = "200 400-499", kFailure = "failure fin
 
 bool isOneOf(std::string_view code, Names codes);
 bool isSuccess(const JsonValue& body);
+bool isFormToken(std::string_view reference); // a payment's id has only digits
 std::string retryTypeOf(const JsonValue& error); // of a refund or a cancellation
 // Failures are not signed, and pass.
 bool hasValidSignature(const JsonValue& body, Names members, std::string_view secret);

@@ -54,7 +54,7 @@ private:
     {
         Report report = reportOf(body, subject, "paidPrice", "currency");
         if (isItsPayment(body, subject) && (isCaptured(body) || body.textOf("phase").empty()))
-            report.status = isOneOf(body.textOf("fraudStatus"), {"", "1"}) ? Status::Done : Status::Pending;
+            report.status = isOneOf(body.textOf("fraudStatus"), {"", "1", "2"}) ? Status::Done : Status::Pending;
         if (report.status == Status::Pending)
             report.code = "review";
         return report;
@@ -70,6 +70,35 @@ private:
     }
 };
 
+Subject formOf(const Subject& cancellation)
+{
+    return {.kind = OperationKind::Checkout,
+            .operationId = cancellation.paymentId,
+            .amount = cancellation.amount,
+            .reference = cancellation.paymentReference};
+}
+
+// A form cannot be closed, so its cancellation only checks that the latest attempt failed. That changes nothing at
+// iyzico, so any other response declines it.
+Report readForm(int status, const JsonValue& body, const Subject& subject)
+{
+    const Report form = checkoutFlow().readInquiry(status, body, formOf(subject));
+    if (form.status == Status::RateLimited || form.status == Status::Unauthorized)
+        return {.status = form.status, .kind = subject.kind, .code = form.code, .providerStatus = form.providerStatus};
+    const bool hasFailed = !form.lastDeclineCode.empty();
+    const char* obstacle = form.status == Status::Done || form.status == Status::Authorized ? "already_paid"
+                           : form.status == Status::Pending                                 ? "payment_in_progress"
+                                                                                            : "inquiry_failed";
+    return {.status = hasFailed ? Status::Done : Status::Declined,
+            .kind = subject.kind,
+            .operationId = subject.operationId.text(),
+            .reference = subject.paymentReference,
+            .amount = subject.amount.decimal(),
+            .currency = std::string(subject.amount.currency().code()),
+            .code = hasFailed ? "" : obstacle,
+            .providerStatus = form.providerStatus};
+}
+
 // iyzico documents no signature for its response or for the reporting API.
 class IyzicoCancellation : public IyzicoFlow {
 public:
@@ -77,10 +106,27 @@ public:
     {
         if (subject.paymentReference.empty())
             return std::nullopt;
-        return jsonRequest("POST", "/payment/cancel", paymentIdBody(subject));
+        if (isFormToken(subject.paymentReference))
+            return inquiry(subject);
+        return jsonRequest("POST", "/payment/cancel", cancellationBody(subject));
     }
 
-    http::OutRequest inquiry(const Subject& subject) const override { return reportRequest(subject); }
+    http::OutRequest inquiry(const Subject& subject) const override
+    {
+        return isFormToken(subject.paymentReference) ? checkoutFlow().inquiry(formOf(subject)) : reportRequest(subject);
+    }
+
+    Report readResponse(int status, const JsonValue& body, const Subject& subject) const override
+    {
+        return isFormToken(subject.paymentReference) ? readForm(status, body, subject)
+                                                     : IyzicoFlow::readResponse(status, body, subject);
+    }
+
+    Report readInquiry(int status, const JsonValue& body, const Subject& subject) const override
+    {
+        return isFormToken(subject.paymentReference) ? readForm(status, body, subject)
+                                                     : IyzicoFlow::readInquiry(status, body, subject);
+    }
 
 private:
     Report readSuccess(const JsonValue& body, const Subject& subject) const override

@@ -3,6 +3,7 @@
 #include "core/providers/iyzico/iyzico_requests.h"
 
 #include <array>
+#include <limits>
 
 namespace tekil::providers::iyzico {
 
@@ -16,6 +17,18 @@ constexpr std::array kRules{
     ErrorRule{kHttp, "final_failure", "10001-10235", Status::Declined},
     ErrorRule{kHttp, "failure", "10001-10235", Status::Unrecognized},
     ErrorRule{kHttp, "retryable_failure", "", Status::Unrecognized}};
+
+// iyzico may spread a refund over the basket's items.
+std::vector<const JsonValue*> partsOf(const JsonValue& report, const Subject& subject)
+{
+    std::vector<const JsonValue*> parts;
+    for (const JsonValue& payment : report.at("payments").items)
+        for (const JsonValue& item : payment.at("itemTransactions").items)
+            for (const JsonValue& refund : item.at("refunds").items)
+                if (refund.textOf("refundConversationId") == subject.operationId.text())
+                    parts.push_back(&refund);
+    return parts;
+}
 
 class IyzicoRefund : public IyzicoFlow {
 public:
@@ -47,19 +60,28 @@ private:
 
     Report readDetail(const JsonValue& body, const Subject& subject) const override
     {
-        Report report{.status = body.at("payments").isArray() ? Status::NotFound : Status::Unrecognized};
-        for (const JsonValue& payment : body.at("payments").items)
-            for (const JsonValue& item : payment.at("itemTransactions").items)
-                for (const JsonValue& refund : item.at("refunds").items)
-                    if (refund.textOf("refundConversationId") == subject.operationId.text()
-                        && report.status != Status::Done)
-                        report = {.status = refund.textOf("refundStatus") == "1" ? Status::Done : Status::Unrecognized,
-                                  .kind = OperationKind::Refund,
-                                  .operationId = subject.operationId.text(),
-                                  .amount = std::string(refund.textOf("refundPrice")),
-                                  .currency = std::string(refund.textOf("currencyCode")),
-                                  .providerStatus = "refundStatus " + std::string(refund.textOf("refundStatus"))};
-        return report;
+        const std::vector<const JsonValue*> parts = partsOf(body, subject);
+        if (parts.empty())
+            return {.status = body.at("payments").isArray() ? Status::NotFound : Status::Unrecognized};
+        constexpr int kDecimals = 8; // of an item's share
+        constexpr std::int64_t kCent = 1'000'000;
+        std::int64_t sum = 0;
+        const JsonValue* shown = parts.back();
+        for (const JsonValue* part : parts) {
+            if (part->textOf("refundStatus") != "1")
+                continue;
+            const auto price = minorFromDecimal(part->textOf("refundPrice"), kDecimals);
+            if (!price || *price < 0 || *price > std::numeric_limits<std::int64_t>::max() - kCent - sum)
+                return {};
+            sum += *price;
+            shown = part;
+        }
+        return {.status = sum > 0 ? Status::Done : Status::Unrecognized,
+                .kind = OperationKind::Refund,
+                .operationId = subject.operationId.text(),
+                .amount = decimalFromMinor((sum + kCent / 2) / kCent, 2),
+                .currency = std::string(shown->textOf("currencyCode")),
+                .providerStatus = "refundStatus " + std::string(shown->textOf("refundStatus"))};
     }
 
     std::string errorTypeOf(const JsonValue& body) const override { return retryTypeOf(body); }

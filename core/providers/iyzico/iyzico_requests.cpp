@@ -1,6 +1,7 @@
 #include "core/providers/iyzico/iyzico_requests.h"
 
 #include "core/base/digest.h"
+#include "core/providers/engine_address.h"
 
 namespace tekil::providers::iyzico {
 
@@ -15,10 +16,10 @@ std::string priceOf(Money money)
     return price;
 }
 
-JsonWriter startBody(const Subject& subject)
+JsonWriter startBody(const Subject& subject, std::string_view locale = "en")
 {
     JsonWriter body;
-    body.member("locale", "en").member("conversationId", subject.operationId.text());
+    body.member("locale", locale).member("conversationId", subject.operationId.text());
     return body;
 }
 
@@ -29,8 +30,8 @@ std::string buyerOf(const Subject& subject)
     buyer.member("id", id.empty() ? subject.operationId.text() : std::string(id));
     for (const char* name : {"name", "surname", "identityNumber", "email", "gsmNumber", "registrationAddress", "city",
                              "country", "zipCode", "ip"})
-        if (!subject.buyer[name].empty())
-            buyer.member(name, subject.buyer[name]);
+        if (const std::string_view value = buyerField(subject, name); !value.empty())
+            buyer.member(name, value);
     return buyer.take();
 }
 
@@ -46,17 +47,28 @@ std::string addressOf(const TextFields& buyer)
         .take();
 }
 
+// iyzico has no quantities, and refuses an item that costs nothing.
 std::string basketOf(const Subject& subject)
 {
-    // One item, so that the settlement report has one row. A virtual item needs no shipping address.
-    const std::string item = JsonWriter()
-                                 .member("id", subject.invoiceId)
-                                 .member("price", priceOf(subject.amount))
-                                 .member("name", subject.invoiceId)
-                                 .member("category1", "Payment")
-                                 .member("itemType", "VIRTUAL")
-                                 .take();
-    return "[" + item + "]";
+    const PageOptions& page = subject.checkout.page;
+    const std::vector<BasketItem> whole{{.id = subject.invoiceId,
+                                         .name = page.productName.empty() ? subject.invoiceId : page.productName,
+                                         .priceMinor = subject.amount.minor()}};
+    std::string list;
+    int place = 0;
+    for (const BasketItem& item : page.items.empty() ? whole : page.items) {
+        ++place;
+        if (item.priceMinor == 0)
+            continue;
+        JsonWriter json;
+        json.member("id", item.id.empty() ? std::to_string(place) : item.id);
+        json.member("price", priceOf(Money(item.priceMinor * item.quantity, subject.amount.currency())));
+        json.member("name", item.quantity == 1 ? item.name : std::to_string(item.quantity) + " x " + item.name);
+        json.member("category1", item.category.empty() ? "Payment" : item.category);
+        json.member("itemType", item.isPhysical ? "PHYSICAL" : "VIRTUAL");
+        list.append(list.empty() ? "" : ",").append(json.take());
+    }
+    return "[" + list + "]";
 }
 
 } // namespace
@@ -65,6 +77,11 @@ Keys keysOf(std::string_view secret)
 {
     const std::size_t colon = secret.find(':');
     return colon == std::string_view::npos ? Keys() : Keys{secret.substr(0, colon), secret.substr(colon + 1)};
+}
+
+std::string_view buyerField(const Subject& subject, std::string_view name)
+{
+    return name == "email" && subject.buyer[name].empty() ? subject.checkout.page.email : subject.buyer[name];
 }
 
 std::string paymentBody(const Subject& subject)
@@ -86,22 +103,25 @@ std::string paymentBody(const Subject& subject)
         .take();
 }
 
-// One instalment, because a surcharge for more would change the amount.
 std::string formBody(const Subject& subject)
 {
-    const std::string price = priceOf(subject.amount);
-    return startBody(subject)
-        .member("price", price)
+    const PageOptions& page = subject.checkout.page;
+    const std::string price = priceOf(subject.amount), address = addressOf(subject.buyer);
+    const char* usualLocale = subject.amount.currency().code() == "TRY" ? "tr" : "en";
+    JsonWriter body = startBody(subject, page.locale.empty() ? usualLocale : page.language());
+    body.member("price", price)
         .member("basketId", subject.operationId.text())
         .raw("buyer", buyerOf(subject))
-        .raw("billingAddress", addressOf(subject.buyer))
+        .raw("shippingAddress", page.shippingAddress.json().value_or(address))
+        .raw("billingAddress", address)
         .raw("basketItems", basketOf(subject))
         .member("callbackUrl", subject.checkout.engineUrl + "/checkouts/" + subject.operationId.text() + "/return")
         .member("currency", subject.amount.currency().code())
         .member("paidPrice", price)
-        .number("forceThreeDS", 1)
-        .raw("enabledInstallments", "[1]")
-        .take();
+        .number("forceThreeDS", 1);
+    if (!page.customer.empty())
+        body.member("cardUserKey", page.customer);
+    return body.raw("enabledInstallments", page.instalments.empty() ? "[1]" : page.instalmentsJson()).take();
 }
 
 std::string formDetailBody(const Subject& subject)
@@ -113,6 +133,7 @@ std::string captureBody(const Subject& subject)
 {
     return startBody(subject)
         .member("paymentId", subject.paymentReference)
+        .member("ip", engineAddress())
         .member("paidPrice", priceOf(subject.amount))
         .member("currency", subject.amount.currency().code())
         .take();
@@ -123,12 +144,18 @@ std::string paymentIdBody(const Subject& subject)
     return startBody(subject).member("paymentId", subject.paymentReference).take();
 }
 
+std::string cancellationBody(const Subject& subject)
+{
+    return startBody(subject).member("paymentId", subject.paymentReference).member("ip", engineAddress()).take();
+}
+
 std::string refundBody(const Subject& subject)
 {
     return startBody(subject)
         .member("price", priceOf(subject.amount))
         .member("paymentId", subject.paymentReference)
         .member("currency", subject.amount.currency().code())
+        .member("ip", engineAddress())
         .take();
 }
 

@@ -10,11 +10,15 @@ struct Keys {
 };
 Keys keysOf(std::string_view secret); // "apiKey:secretKey"
 
+// The page's e-mail address stands in for the buyer's.
+std::string_view buyerField(const Subject& subject, std::string_view name);
+
 std::string paymentBody(const Subject& subject);
 std::string formBody(const Subject& subject);
 std::string formDetailBody(const Subject& subject);
 std::string captureBody(const Subject& subject);
 std::string paymentIdBody(const Subject& subject); // names the payment that the subject acts on
+std::string cancellationBody(const Subject& subject);
 std::string refundBody(const Subject& subject);
 std::string detailBody(const Subject& subject);
 // The path is signed without its query.

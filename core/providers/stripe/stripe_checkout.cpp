@@ -1,7 +1,7 @@
 // A checkout: creates a Checkout Session, whose intent exists once the customer has submitted the page.
-#include "core/providers/stripe/stripe_amounts.h"
 #include "core/providers/stripe/stripe_flow.h"
 #include "core/providers/stripe/stripe_objects.h"
+#include "core/providers/stripe/stripe_session.h"
 
 namespace tekil::providers::stripe {
 
@@ -13,31 +13,29 @@ class StripeCheckout : public StripeFlow {
 public:
     StripeCheckout() : StripeFlow({}) {}
 
-    // It has no expires_at, so that a re-send has the same bytes. Stripe's default is 24 hours.
+    Result<void> check(const Subject& subject) const override
+    {
+        if (auto valid = StripeFlow::check(subject); !valid)
+            return valid;
+        if (const auto form = sessionForm(subject); !form)
+            return form.error();
+        return subject.checkout.page.checkSupported(
+            "Stripe", {"locale", "productName", "email", "cancelUrl", "customer", "expiresIn", "items"});
+    }
+
     std::optional<http::OutRequest> request(const Subject& subject, std::string_view /*sendBefore*/) const override
     {
-        const auto amount = toStripeAmount(subject.amount);
-        if (!amount)
-            return std::nullopt;
-        const std::string id = subject.operationId.text();
-        Form form{{"mode", "payment"},
-                  {"line_items[0][quantity]", "1"},
-                  {"line_items[0][price_data][currency]", currencyOf(subject.amount)},
-                  {"line_items[0][price_data][unit_amount]", std::to_string(*amount)},
-                  {"line_items[0][price_data][product_data][name]", subject.invoiceId},
-                  {"success_url", subject.checkout.returnUrl},
-                  {"cancel_url", subject.checkout.returnUrl},
-                  {"client_reference_id", id},
-                  {"allowed_payment_method_types[0]", "card"},
-                  {"metadata[operation_id]", id},
-                  {"payment_intent_data[metadata][operation_id]", id}};
-        if (subject.checkout.isManual)
-            form.emplace_back("payment_intent_data[capture_method]", "manual");
-        if (subject.checkout.saveMethod) {
-            form.emplace_back("payment_intent_data[setup_future_usage]", "off_session");
-            form.emplace_back("customer_creation", "always");
-        }
-        return post(kSessions, id, form);
+        const auto form = sessionForm(subject);
+        return form ? std::optional(post(kSessions, keyOf(subject), *form)) : std::nullopt;
+    }
+
+    bool takesNewKey() const override { return true; } // a page whose address nobody has cannot be paid
+
+    std::string mask(const Subject& subject, std::string /*body*/) const override
+    {
+        Subject masked = subject;
+        masked.checkout.page = subject.checkout.page.masked();
+        return request(masked, {}).value_or(http::OutRequest()).body;
     }
 
     // Sessions cannot be searched. Their intents can, which finds a page that was paid before a restore.

@@ -43,6 +43,12 @@ std::string currencyOf(Money money)
     return currency;
 }
 
+std::string keyOf(const Subject& subject, std::string_view step)
+{
+    const std::string key = subject.operationId.text().append(step);
+    return subject.spentKeys == 0 ? key : key + "-" + std::to_string(subject.spentKeys + 1);
+}
+
 http::OutRequest post(std::string path, std::string key, const Form& form)
 {
     std::string body;
@@ -98,8 +104,11 @@ Status StripeFlow::classifyError(int httpStatus, const Report& error) const
 
 Report StripeFlow::readError(int status, const JsonValue& error, const Subject& subject) const
 {
-    Report report{
-        .kind = subject.kind, .code = declineCodeOf(error), .providerStatus = std::string(error.textOf("type"))};
+    Report report{.kind = subject.kind,
+                  .code = declineCodeOf(error),
+                  .providerStatus = std::string(error.textOf("type")),
+                  .message = std::string(error.textOf("message")),
+                  .parameter = std::string(error.textOf("param"))};
     report.status = classifyError(status, report);
     return report;
 }

@@ -13,7 +13,7 @@ const Flow& cancellationFlow();
 const Flow& refundFlow();
 const Flow& payoutFlow();
 
-using Form = std::vector<std::pair<std::string_view, std::string>>;
+using Form = std::vector<std::pair<std::string, std::string>>;
 
 inline constexpr const char* kIntents = "/v1/payment_intents";
 inline constexpr const char* kSessions = "/v1/checkout/sessions";
@@ -21,6 +21,7 @@ inline constexpr const char* kSessions = "/v1/checkout/sessions";
 std::string intentPath(std::string_view id);
 std::string sessionPath(std::string_view id);
 std::string currencyOf(Money money);
+std::string keyOf(const Subject& subject, std::string_view step = {}); // the first one that is not spent
 http::OutRequest post(std::string path, std::string key, const Form& form); // without a key if it is empty
 // Finds the subject's intent. Its id is committed early, so this is needed only after a lost response or a restore.
 http::OutRequest searchIntents(const Subject& subject);

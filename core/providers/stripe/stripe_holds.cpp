@@ -32,6 +32,8 @@ public:
         return {.method = "GET", .path = pathOf(subject)};
     }
 
+    bool takesNewKey() const override { return true; } // a hold or a page ends only once
+
 protected:
     static bool isPage(const Subject& subject) { return subject.paymentReference.starts_with("cs_"); }
     static std::string pathOf(const Subject& subject)
@@ -93,8 +95,7 @@ public:
         const auto amount = toStripeAmount(subject.amount);
         if (!amount || subject.paymentReference.empty() || isPage(subject))
             return std::nullopt;
-        return post(pathOf(subject) + "/capture", subject.operationId.text(),
-                    {{"amount_to_capture", std::to_string(*amount)}});
+        return post(pathOf(subject) + "/capture", keyOf(subject), {{"amount_to_capture", std::to_string(*amount)}});
     }
 
 private:
@@ -120,7 +121,7 @@ public:
     {
         if (subject.paymentReference.empty())
             return std::nullopt;
-        return post(pathOf(subject) + (isPage(subject) ? "/expire" : "/cancel"), subject.operationId.text(), {});
+        return post(pathOf(subject) + (isPage(subject) ? "/expire" : "/cancel"), keyOf(subject), {});
     }
 
 private:

@@ -16,6 +16,15 @@ std::string amountOf(const JsonValue& object, std::string_view name)
     return currency ? fromStripeAmount(object.textOf(name), *currency) : "";
 }
 
+// Of an intent whose page is closed. The customer's action is then a transfer, or paying a voucher.
+const char* pendingReasonOf(const JsonValue& intent)
+{
+    if (intent.textOf("status") == "requires_action")
+        return "bank_transfer";
+    return intent.at("latest_charge").at("payment_method_details").textOf("type") == "card" ? "processing"
+                                                                                            : "bank_debit";
+}
+
 // Empty unless it is a plausible number of Unix seconds.
 std::string timeOf(std::string_view text)
 {
@@ -64,7 +73,7 @@ Report readObject(const JsonValue& object)
         report.status = Status::Pending;
     }
     if (status == "requires_action")
-        report.code = "customer_action";
+        report.code = kCustomerAction;
     return report;
 }
 
@@ -135,6 +144,8 @@ Report readSession(const JsonValue& session)
         intent.aliases.push_back(report.reference);
         return intent;
     }
+    const JsonValue& object = session.at("payment_intent");
+    report.lastDeclineCode = declineCodeOf(object.at("last_payment_error"));
     if (status == "open") { // also after a declined card
         report.status = Status::AwaitingCustomer;
         report.redirectUrl = session.textOf("url");
@@ -146,6 +157,9 @@ Report readSession(const JsonValue& session)
                         : intent.status == Status::Declined ? Status::Declined
                                                             : Status::Pending;
         report.code = intent.code;
+    }
+    if (report.status == Status::Pending && intent.status == Status::Pending) {
+        report.code = pendingReasonOf(object);
     }
     return report;
 }

@@ -30,15 +30,14 @@ public:
         form.emplace_back("metadata[operation_id]", subject.operationId.text());
         if (m_isManual)
             form.emplace_back("capture_method", "manual");
-        const std::string suffix = subject.spentKeys == 0 ? "" : "-" + std::to_string(subject.spentKeys + 1);
-        return post(kIntents, subject.operationId.text() + "-create" + suffix, form);
+        return post(kIntents, keyOf(subject, "-create"), form);
     }
 
     std::optional<http::OutRequest> request(const Subject& subject, std::string_view /*sendBefore*/) const override
     {
         if (!toStripeAmount(subject.amount) || subject.reference.empty())
             return std::nullopt;
-        Form form{{"off_session", "true"}, {"error_on_requires_action", "true"}};
+        Form form{{"off_session", "true"}};
         if (m_isManual) // the charge has the end of the hold
             form.emplace_back("expand[0]", "latest_charge");
         return post(intentPath(subject.reference) + "/confirm", subject.operationId.text(), form);

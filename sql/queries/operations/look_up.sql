@@ -1,7 +1,7 @@
 -- The current state of merchants' own operations of the kinds :kind, by id or by key; 'payment' also finds a staged one. A payment
 -- outlives its key's record; of a key that was used again, the latest one is found. Any other kind that has ended gets its
 -- stored response. The refunded amount is not part of the body, which is also a response.
--- A final response to a POST (:is_response) must equal its replays, so it is the same in every API version.
+-- A final response to a POST (:is_response) must equal its replays, so it gains no members here.
 -- parameters: merchant[] id[] key[] kind[] is_response[]
 with input as (
     select * from unnest(:merchant::bigint[], :id::uuid[], :key::text[], :kind::text[], :is_response::boolean[]) with ordinality
@@ -14,7 +14,8 @@ found as (
            select x.* from tekil.key_record(i.merchant_id, i.idempotency_key) x where i.operation_id is null) r
      where r.kind = i.kind or i.kind = 'payment' and r.kind in ('authorization', 'checkout'))
 select r.ord, r.operation_id,
-       case when not r.is_response or r.completed_at is null then tekil.versioned_json(r.merchant_id, j.body) else j.body end,
+       case when not r.is_response or r.completed_at is null then tekil.versioned_json(r.merchant_id, j.body)
+            else coalesce(case r.response_status when 402 then r.response_body end, j.body) end,
        (select tekil.amount_text(p.refunded_minor, c.exponent) from tekil.currency c where c.code = p.currency and p.refunded_minor > 0),
        k.response_status, r.status, r.provider_id, (extract(epoch from r.locked_until - clock_timestamp()) * 1000)::bigint,
        (extract(epoch from clock_timestamp() - r.created_at) * 1000)::bigint, r.lease_holder is not null

@@ -50,7 +50,7 @@ select t.operation_id, t.lease_epoch, t.status, t.merchant_id, t.idempotency_key
        (t.kind <> 'payment' and t.lease_epoch = 2 and t.holder_before is null
         and o.id_made_at > greatest(pg_catalog.pg_postmaster_start_time(),
                                     (select i.started_at from tekil.engine_instance i where i.instance_id = $1))) is true as is_new,
-       t.destination
+       t.destination, a.spent_keys
   from taken t
   join tekil.provider v on v.provider_id = t.provider_id
   left join lateral (select * from tekil.operation x where x.operation_id = t.operation_id limit 1) o on true
@@ -58,5 +58,6 @@ select t.operation_id, t.lease_epoch, t.status, t.merchant_id, t.idempotency_key
        select max(x.attempt) filter (where x.state = 'open') as last_open, min(x.request_body) as request_body,
               count(*) filter (where x.state <> 'not_sent') as sent, min(x.started_at) filter (where x.state <> 'not_sent') as first_at,
               max(x.send_before) as last_before, bool_or(x.why = 'restored') as is_restored,
+              count(*) filter (where x.why = 'replayed_error') as spent_keys,
               bool_or(x.state <> 'not_sent' and tekil.of_earlier_account(x.provider_version, x.started_at, v.account_version, v.switched_until)) as is_earlier
          from tekil.attempt_request x where x.operation_id = t.operation_id) a on true
