@@ -102,12 +102,15 @@ Result<AdminOptions> withKindDefaults(AdminOptions options)
 
 Result<void> setFurtherSettings(db::Connection& owner, const TargetOptions& target, const AdminOptions& options)
 {
-    if (options.access.isEmpty() && options.features.empty() && options.publicUrl.empty())
+    if (options.access.isEmpty() && options.features.empty() && options.paymentMethods.empty()
+        && options.publicUrl.empty())
         return {};
     JsonWriter fields;
     fields.member("change", "set").boolean("sameAccount", true);
     if (!options.features.empty())
         fields.member("features", options.features);
+    if (!options.paymentMethods.empty() && options.paymentMethods != "none")
+        fields.member("paymentMethods", options.paymentMethods);
     if (!options.publicUrl.empty())
         fields.member("publicUrl", options.publicUrl);
     setup::Change change{"change_provider", options.name, fields.take()};

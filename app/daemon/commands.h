@@ -94,7 +94,7 @@ struct AdminOptions {
     std::string profile, cutOff, zone, folder, grace, fee; // of a provider's settlement files
     WebhookOptions webhook;
     std::string providerKind = "generic";
-    std::string features, publicUrl;
+    std::string features, paymentMethods, publicUrl;
     ProviderAccess access;
 };
 

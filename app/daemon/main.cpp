@@ -316,6 +316,8 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     addP->add_flag("--not-found-final", o.notFoundFinal,
                    "\"Not found\" after that time proves that nothing was charged");
     addP->add_option("--features", o.features, "A generic provider's optional calls: authorize,checkout,withdraw");
+    addP->add_option("--payment-methods", o.paymentMethods,
+                     "Up to 20 methods of a Stripe checkout, such as card,ideal,sepa_debit");
     addP->add_option("--public-url", o.publicUrl, "Where customers reach this engine after an iyzico checkout");
     o.access.addOptions(*addP);
     choose(addP, daemon::addProvider, options, chosen);

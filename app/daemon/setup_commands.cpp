@@ -268,6 +268,8 @@ void addMerchantCommands(const Noun& merchant)
     set->field("--allow-foreign-account", "allowForeignAccount", Type::Flag,
                "Accepts another merchant's account or wallet");
     set->field("--provider", "provider", Type::Text, "The provider to use if a request names none");
+    set->field("--fallback-provider", "fallbackProvider", Type::TextOrNone,
+               "Takes checkouts while the default provider's circuit breaker is open; or none");
     set->field("--limit", "limit", Type::TextOrNone, "The largest payment, in major units, or none");
     set->field("--rate", "rate", Type::NumberOrNone, "Requests per second, or none");
     set->field("--api-version", "apiVersion", Type::Number, "The version of the merchant API: 1 or 2");
@@ -357,6 +359,8 @@ void addProviderCommands(const Noun& provider)
                "Whether \"not found\" after that time proves that nothing was charged");
     set->field("--features", "features", Type::TextOrNone,
                "Replaces a generic provider's optional calls: authorize,checkout,withdraw; or none");
+    set->field("--payment-methods", "paymentMethods", Type::TextOrNone,
+               "Replaces the methods of a Stripe checkout: up to 20, such as card,ideal; or none for cards only");
     set->field("--public-url", "publicUrl", Type::TextOrNone,
                "Where customers reach this engine after an iyzico checkout; or none");
     set->field("--max-concurrency", "maxConcurrency", Type::Number, "Simultaneous calls per engine");

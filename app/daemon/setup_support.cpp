@@ -64,9 +64,10 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
     static const std::map<std::string, std::vector<std::string>> columns{
         {"merchant",
          {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "withdrawals",
-          "oldKeyExpiresAt", "providers", "doubtfulAccountIds"}},
+          "oldKeyExpiresAt", "providers", "doubtfulAccountIds", "fallbackProvider"}},
         {"provider",
-         {"name", "providerKind", "disabled", "capability", "features", "apiSecret", "timeoutMs", "profile", "url"}},
+         {"name", "providerKind", "disabled", "capability", "features", "apiSecret", "timeoutMs", "profile", "url",
+          "paymentMethods"}},
         {"fetch", {"name", "fetchStatus", "fetchFrom", "fetchedAt", "fetchFailedAt", "fetchError", "fetchErrorDetail"}},
         {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl"}},
         {"channel",

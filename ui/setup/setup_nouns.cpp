@@ -72,8 +72,8 @@ SetupNoun merchants()
         Texts::tr("Add a provider first, then add a merchant."),
         merchantColumns,
         merchantCells,
-        ids("provider providers defaultAccountId accountIds doubtfulAccountIds limit rate refunds withdrawals "
-            "settledOnly approveAbove dailyLimit apiVersion "
+        ids("provider fallbackProvider providers defaultAccountId accountIds doubtfulAccountIds limit rate refunds "
+            "withdrawals settledOnly approveAbove dailyLimit apiVersion "
             "keyCreatedAt oldKeyExpiresAt"),
         {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
           Texts::tr("The merchant gets an API key, which is shown once."),
@@ -86,8 +86,8 @@ SetupNoun merchants()
           Approval,
           Texts::tr("Edit…"),
           {},
-          ids("provider defaultAccountId allowForeignAccount limit rate refunds withdrawals settledOnly "
-              "approveAbove dailyLimit apiVersion")},
+          ids("provider fallbackProvider defaultAccountId allowForeignAccount limit rate refunds withdrawals "
+              "settledOnly approveAbove dailyLimit apiVersion")},
          {u"rotate"_s, kind, u"rotate_key"_s, Approval, Texts::tr("Rotate API key…"),
           Texts::tr("The new key is shown once. If the current key has leaked, revoke all keys first."),
           ids("overlapMs"), SecretKind::ApiKey},
@@ -141,8 +141,8 @@ SetupNoun providers()
                 "fetchStatus fetchFrom fetchEveryMs fetchedAt fetchFailedAt fetchError fetchErrorDetail apiSecret "
                 "clientCertificate ca proxy "
                 "proxyLogin "
-                "rate ratePerMinute simulated capability features publicUrl timeoutMs keyWindowMs inquiryGraceMs "
-                "notFoundFinal maxConcurrency "
+                "rate ratePerMinute simulated capability features paymentMethods publicUrl timeoutMs keyWindowMs "
+                "inquiryGraceMs notFoundFinal maxConcurrency "
                 "definiteRefusals profile cutOff zone folder feePercent feeFixed eventSecret secretCreatedAt "
                 "oldSecretExpiresAt"),
             {{u"add"_s,
@@ -152,12 +152,11 @@ SetupNoun providers()
               Texts::tr("Add…"),
               {},
               ids("name providerKind url givenApiSecret feesPaidBy payoutsTo capability features publicUrl "
-                  "timeoutMs keyWindowMs inquiryGraceMs notFoundFinal")},
+                  "paymentMethods timeoutMs keyWindowMs inquiryGraceMs notFoundFinal")},
              {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"),
               Texts::tr("Engines use the new settings without a restart."),
-              ids("url capability features publicUrl sameAccount timeoutMs keyWindowMs inquiryGraceMs notFoundFinal "
-                  "maxConcurrency "
-                  "rate ratePerMinute definiteRefusals"),
+              ids("url capability features paymentMethods publicUrl sameAccount timeoutMs keyWindowMs inquiryGraceMs "
+                  "notFoundFinal maxConcurrency rate ratePerMinute definiteRefusals"),
               SecretKind::None, isExternal},
              {u"credentials"_s, kind, u"set"_s, Approval, Texts::tr("Credentials…"),
               Texts::tr("Secrets are encrypted on this computer, and cannot be shown again."),

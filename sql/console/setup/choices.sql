@@ -1,7 +1,8 @@
 -- The names that setup forms offer, by field.
 select 'provider', v.name from console.provider v
 union all
-select 'grantedProvider', v.id from console.setup_entries('provider') v where v.settings ->> 'providerKind' <> 'internal'
+select f, v.id from console.setup_entries('provider') v, unnest(array['grantedProvider', 'fallbackProvider']) f
+ where v.settings ->> 'providerKind' <> 'internal'
 union all
 select 'merchant', m.id from console.setup_entries('merchant') m
 union all

@@ -9,6 +9,7 @@ declare
     action text := change ->> 'change';
     provider bigint := (select v.provider_id from tekil.provider v where v.name = change ->> 'provider');
     granted bigint := (select v.provider_id from tekil.provider v where v.name = change ->> 'grantedProvider');
+    fallback bigint := (select v.provider_id from tekil.provider v where v.name = change ->> 'fallbackProvider');
     account bigint := coalesce(change ->> 'accountId', change ->> 'defaultAccountId')::bigint;
     moment timestamptz := clock_timestamp();
     old_until timestamptz := moment + interval '1 millisecond' * coalesce((change ->> 'overlapMs')::bigint, 0);
@@ -22,6 +23,7 @@ begin
         update tekil.merchant m
            set default_account_id = case when change ? 'defaultAccountId' then account else m.default_account_id end,
                default_provider_id = coalesce(provider, m.default_provider_id),
+               fallback_provider_id = case when change ? 'fallbackProvider' then fallback else m.fallback_provider_id end,
                amount_limit = case when change ? 'limit' then (change ->> 'limit')::numeric else m.amount_limit end,
                rate_per_second = case when change ? 'rate' then (change ->> 'rate')::int else m.rate_per_second end,
                refunds_allowed = coalesce((change ->> 'refunds')::boolean, m.refunds_allowed),
@@ -49,8 +51,10 @@ begin
     end if;
     if action = 'revoke_provider' then
         update tekil.merchant_provider g set revoked_at = moment where g.provider_id = granted and g.merchant_id = known.merchant_id;
-    elsif granted is not null then
-        insert into tekil.merchant_provider as g (provider_id, merchant_id, granted_at) values (granted, known.merchant_id, moment)
+        update tekil.merchant m set fallback_provider_id = null where m.merchant_id = known.merchant_id and m.fallback_provider_id = granted;
+    else
+        insert into tekil.merchant_provider as g (provider_id, merchant_id, granted_at)
+        select distinct p.id, known.merchant_id, moment from unnest(array[granted, fallback]) p (id) where p.id is not null
         on conflict (provider_id, merchant_id) do update set granted_at = moment, revoked_at = null where g.revoked_at is not null;
     end if;
     if action = 'revoke_grant' then

@@ -52,6 +52,7 @@ begin
            account_version = case when is_new_account then v.version + 1 else v.account_version end,
            switched_until = case when is_new_account then moment else v.switched_until end,
            features = array(select distinct f from string_to_table(wanted ->> 'features', ',') f order by f),
+           payment_methods = wanted ->> 'paymentMethods',
            public_url = rtrim(wanted ->> 'publicUrl', '/'),
            proxy_url = wanted ->> 'proxy', rate_per_second = (wanted ->> 'rate')::int, rate_per_minute = (wanted ->> 'ratePerMinute')::int,
            can_idempotent = wanted ->> 'capability' like '%idempotent%', can_inquiry = wanted ->> 'capability' like '%inquiry%',

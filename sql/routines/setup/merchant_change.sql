@@ -1,4 +1,4 @@
--- needs: setup/setup_problem setup/provider_is_shared setup/grant_conflict
+-- needs: setup/offers_checkout setup/setup_problem setup/provider_is_shared setup/grant_conflict
 -- Checks a change of a merchant against its rows. `after` holds the settings that the change sets.
 create or replace function tekil.merchant_change(change text, fields jsonb, known jsonb,
     out problem jsonb, out before jsonb, out after jsonb)
@@ -12,14 +12,21 @@ declare
                                    where g.merchant_id = (known ->> 'merchantId')::bigint and g.account_id = account);
     is_foreign boolean := (tekil.grant_conflict((known ->> 'merchantId')::bigint, account)).kind = 'foreign';
     provider tekil.provider := (select v from tekil.provider v where v.name = fields ->> 'grantedProvider');
+    fallback tekil.provider := (select v from tekil.provider v where v.name = (known || fields) ->> 'fallbackProvider');
+    paying_field text := (
+        select min(f) from unnest('{provider,grantedProvider,fallbackProvider}'::text[]) f join tekil.provider v on v.name = fields ->> f
+         where v.payout_merchant_id is not null
+           and (v.payout_merchant_id is distinct from (known ->> 'merchantId')::bigint) <> (change = 'revoke_provider'));
 begin
     problem := case
         when change = 'revoke_grant' then
             case when account = (known ->> 'defaultAccountId')::bigint then tekil.setup_problem('accountId', 'default_account') end
         when provider.kind = 'internal' then tekil.setup_problem('grantedProvider', 'internal_provider')
-        when exists (select from tekil.provider v where v.name in (fields ->> 'provider', provider.name) and v.payout_merchant_id is not null
-                        and (v.payout_merchant_id is distinct from (known ->> 'merchantId')::bigint) <> (change = 'revoke_provider'))
-            then tekil.setup_problem(case when fields ? 'provider' then 'provider' else 'grantedProvider' end, 'pays_merchant')
+        when paying_field is not null then tekil.setup_problem(paying_field, 'pays_merchant')
+        when fallback.name = (known || fields) ->> 'provider'
+            then tekil.setup_problem(case when fields ? 'fallbackProvider' then 'fallbackProvider' else 'provider' end, 'same_provider')
+        when fields ->> 'fallbackProvider' is not null and not tekil.offers_checkout(fallback.kind, fallback.features)
+            then tekil.setup_problem('fallbackProvider', 'no_checkout')
         when change = 'revoke_provider' then tekil.setup_problem('grantedProvider',
             case when provider.name = known ->> 'provider' then 'default_provider'
                  when tekil.provider_is_shared(provider.provider_id) then 'shared_provider' end)
@@ -41,7 +48,7 @@ begin
         when 'revoke_old_keys' then '{"oldKeys":"revoked"}'
         when 'revoke_all_keys' then '{"apiKey":"revoked","oldKeys":"revoked"}'
         when 'revoke_grant' then '{"accountId":null}'
-        when 'revoke_provider' then '{"grantedProvider":null}'
+        when 'revoke_provider' then jsonb_build_object('grantedProvider', null, 'fallbackProvider', nullif(fallback.name, provider.name))
         else fields end;
     after := after || (select coalesce(jsonb_object_agg(f.key, trim_scale(f.value::numeric)::text), '{}') from jsonb_each_text(after) f
                         where f.key in ('limit', 'approveAbove', 'dailyLimit') and f.value is not null);

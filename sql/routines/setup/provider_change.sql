@@ -1,4 +1,4 @@
--- needs: setup/sole_merchant setup/setup_problem setup/may_change_account
+-- needs: setup/offers_checkout setup/sole_merchant setup/setup_problem setup/may_change_account
 -- Checks a change of a provider against its rows. `after` holds the settings that the change sets.
 create or replace function tekil.provider_change(change text, fields jsonb, known jsonb, out problem jsonb, out before jsonb,
     out after jsonb)
@@ -16,6 +16,7 @@ begin
                 when f.key = 'capability' then f.value #>> '{}' <> kind.capability
                 when f.key in ('fetchFrom', 'fetchEveryMs') then kind.kind not in ('stripe', 'iyzico')
                 when f.key = 'features' then kind.kind <> 'generic' and f.value <> 'null'
+                when f.key = 'paymentMethods' then kind.kind <> 'stripe' and f.value <> 'null'
                 when f.key = 'notFoundFinal' then kind.kind <> 'generic' and f.value = 'true' end;
     if change = 'add' and kind.kind <> 'internal' then
         fields := jsonb_strip_nulls(jsonb_build_object('url', kind.default_url, 'capability', kind.capability)) || fields;
@@ -37,6 +38,9 @@ begin
             then tekil.setup_problem(case when merged ->> 'feeFixed' is null then 'feeFixed' else 'feePercent' end, 'required')
         when fields ->> 'payoutsTo' = 'merchant' and tekil.sole_merchant((known ->> 'providerId')::bigint) is null
             then tekil.setup_problem('payoutsTo', 'one_merchant')
+        when fields ? 'features' and not tekil.offers_checkout(kind.kind, string_to_array(fields ->> 'features', ','))
+             and exists (select from tekil.merchant m where m.fallback_provider_id = (known ->> 'providerId')::bigint)
+            then tekil.setup_problem('features', 'is_fallback')
         when fields ->> 'folder' is not null and merged ->> 'profile' is null then tekil.setup_problem('profile', 'required')
         when exists (select from tekil.provider v where v.settlement_folder = fields ->> 'folder' and v.name <> known ->> 'name')
             then tekil.setup_problem('folder', 'folder') end;

@@ -32,14 +32,16 @@ begin
             case role when 'finance' then 'requester_knows_approver_password' else 'requester_knows_password' end end,
         case when change = 'close' and account.collection_of is not null then 'closes_collection_account'
              when object_kind = 'merchant' then case (tekil.grant_conflict((known ->> 'merchantId')::bigint, account.account_id)).kind
-                 when 'foreign' then 'other_merchants_account' when 'shared' then 'shared_account' end end,
-        (select case when tekil.provider_is_shared(v.provider_id) then 'ends_shared_use'
+                 when 'foreign' then 'other_merchants_account' when 'shared' then 'shared_account' end end] || array(
+         select distinct
+                case when tekil.provider_is_shared(v.provider_id) then 'ends_shared_use'
                      when exists (select from tekil.merchant m where m.merchant_id is distinct from (known ->> 'merchantId')::bigint
                                      and tekil.may_use_provider(m.merchant_id, v.provider_id)) then 'other_merchants_provider' end
            from tekil.provider v
           where object_kind = 'merchant' and v.kind <> 'internal' and (known -> 'providers' ? v.name) is not true
-            and v.name = case change when 'grant_provider' then fields ->> 'grantedProvider' else fields ->> 'provider' end
-            and exists (select from tekil.merchant m where m.merchant_id is distinct from (known ->> 'merchantId')::bigint))], null));
+            and v.name in (case change when 'grant_provider' then fields ->> 'grantedProvider' end, fields ->> 'provider', fields ->> 'fallbackProvider')
+            and exists (select from tekil.merchant m where m.merchant_id is distinct from (known ->> 'merchantId')::bigint)
+          order by 1), null));
     version := coalesce((extract(epoch from case change
         when 'rotate_key' then (select m.api_key_set_at from tekil.merchant m where m.merchant_id = (known ->> 'merchantId')::bigint)
         when 'set' then (select max(c.set_at) from tekil.provider_credential c

@@ -11,6 +11,7 @@ with access as (
       join tekil.provider v on v.provider_id = a.provider_id)
 select 'merchant' as noun, m.name as id, jsonb_build_object('merchantId', m.merchant_id, 'name', m.name, 'disabled', m.disabled,
            'defaultAccountId', m.default_account_id, 'provider', v.name, 'limit', trim_scale(m.amount_limit)::text,
+           'fallbackProvider', (select f.name from tekil.provider f where f.provider_id = m.fallback_provider_id),
            'rate', m.rate_per_second, 'refunds', m.refunds_allowed, 'withdrawals', m.withdrawals_allowed,
            'approveAbove', trim_scale(m.approve_above)::text, 'dailyLimit', trim_scale(m.daily_limit)::text,
            'settledOnly', m.withdraws_settled_only, 'apiVersion', m.api_version, 'keyCreatedAt', tekil.utc_text(m.api_key_set_at),
@@ -35,7 +36,7 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
            'feePercent', trim_scale(v.settlement_fee_percent)::text, 'feeFixed', trim_scale(v.settlement_fee_fixed)::text,
            'secretCreatedAt', tekil.utc_text(s.set_at),
            'oldSecretExpiresAt', case when s.old_expires_at > statement_timestamp() then tekil.utc_text(s.old_expires_at) end,
-           'features', nullif(array_to_string(v.features, ','), ''), 'publicUrl', v.public_url,
+           'features', nullif(array_to_string(v.features, ','), ''), 'publicUrl', v.public_url, 'paymentMethods', v.payment_methods,
            'providerKind', v.kind, 'version', v.version, 'proxy', v.proxy_url, 'rate', v.rate_per_second, 'ratePerMinute', v.rate_per_minute,
            'shared', tekil.provider_is_shared(v.provider_id),
            'merchants', array(select a.merchant from access a where a.provider = v.name order by a.merchant collate "C"),

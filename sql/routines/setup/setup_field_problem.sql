@@ -19,6 +19,7 @@ begin
     if given is null then
         return case when field <> all ('{limit,rate,owner,profile,cutOff,zone,folder,feePercent,feeFixed,ratePerMinute,proxy,fetchFrom}')
                          and field <> all ('{apiSecret,clientCertificate,ca,proxyLogin,features,publicUrl,approveAbove,dailyLimit,defaultAccountId}')
+                         and field <> all ('{paymentMethods,fallbackProvider}')
                     then tekil.setup_problem(field, 'required') end;
     elsif bounds is not null then
         return case when (whole <@ bounds) is not true
@@ -39,6 +40,9 @@ begin
             case when decimal_value is null then 'amount'
                  when decimal_value > case field when 'feePercent' then 100 else 10000 end then 'range' end
         when field = 'features' then case when given = '' or not string_to_array(given, ',') <@ '{authorize,checkout,withdraw}' then 'features' end
+        when field = 'paymentMethods' then
+            case when given !~ '^[a-z0-9_]{1,40}(,[a-z0-9_]{1,40}){0,19}$'
+                      or (select count(*) <> count(distinct m) from string_to_table(given, ',') m) then 'payment_methods' end
         when field in ('url', 'publicUrl') then
             case when given !~ ('^https?://' || host || '(/[!-~]*)?$') or given ~ '[?#@\\]' or not has_port or length(given) > 2000 then 'url' end
         when field = 'proxy' then case when given !~ ('^http://' || host || '/?$') or not has_port or length(given) > 300 then 'proxy' end
@@ -59,7 +63,7 @@ begin
         when field = 'accountKind' then case when given not in ('customer', 'merchant') then 'choice' end
         when field = 'role' then case when not exists (select from tekil.operator_role r where r.role = given) then 'choice' end
         when field = 'currency' then case when not exists (select from tekil.currency c where c.code = given) then 'currency' end
-        when field in ('provider', 'grantedProvider') then
+        when field in ('provider', 'grantedProvider', 'fallbackProvider') then
             case when not exists (select from tekil.provider v where v.name = given) then 'no_provider' end
         when field = 'profile' then case when not exists (select from tekil.settlement_profile p where p.name = given) then 'no_profile' end
         when field = 'owner' then case when tekil.text_problem(given, 200, true) is not null or given ~ '[\t\r\n]' then 'text' end

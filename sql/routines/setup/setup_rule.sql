@@ -10,7 +10,7 @@ as $$
         ('change_merchant', 'add',             '{provider}', '{defaultAccountId,allowForeignAccount,limit,rate,refunds,withdrawals,'
             'approveAbove,dailyLimit,settledOnly}', 'key_hash', true),
         ('change_merchant', 'set',             '{}', '{defaultAccountId,allowForeignAccount,provider,limit,rate,refunds,withdrawals,'
-            'approveAbove,dailyLimit,settledOnly,apiVersion}', null, true),
+            'approveAbove,dailyLimit,settledOnly,apiVersion,fallbackProvider}', null, true),
         ('change_merchant', 'enable',          '{}', '{}', null, true),
         ('change_merchant', 'disable',         '{}', '{}', null, false),
         ('change_merchant', 'rotate_key',      '{overlapMs}', '{}', 'key_hash', true),
@@ -22,10 +22,10 @@ as $$
         ('change_merchant', 'revoke_provider', '{grantedProvider}', '{}', null, false),
         ('change_merchant', 'erase_customer',  '{customerId}', '{}', null, true),
         ('change_provider', 'add',             '{}', '{providerKind,url,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,feesPaidBy,payoutsTo,'
-            'features,publicUrl,rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
+            'features,paymentMethods,publicUrl,rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'set',             '{}', '{url,sameAccount,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
             'maxConcurrency,definiteRefusals,profile,cutOff,zone,folder,feePercent,feeFixed,fetchFrom,fetchEveryMs,feesPaidBy,payoutsTo,otherTraffic,'
-            'features,publicUrl,rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
+            'features,paymentMethods,publicUrl,rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'test',            '{}', '{}', null, false),
         ('change_provider', 'fetch',           '{}', '{}', null, false),
         ('change_provider', 'refetch',         '{from,to}', '{}', null, true),

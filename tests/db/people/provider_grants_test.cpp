@@ -29,6 +29,14 @@ public:
             "select string_agg(v.name, ' ' order by v.name) from tekil.provider v, tekil.merchant m where m.name = '"
             + name + "' and tekil.may_use_provider(m.merchant_id, v.provider_id)");
     }
+    static Change set(const std::string& noun, const std::string& name, const std::string& fields)
+    {
+        return {"change_" + noun, name, R"({"change":"set",)" + fields + "}"};
+    }
+    static Change fallback(const std::string& providerName)
+    {
+        return set("merchant", "shop", R"("fallbackProvider":)" + quoteJson(providerName));
+    }
     static Change access(const std::string& change, const std::string& name, const std::string& providerName)
     {
         return {"change_merchant", name,
@@ -67,6 +75,44 @@ private Q_SLOTS:
         QCOMPARE(desk.asOwner({"change_merchant", "kiosk", R"({"change":"set","provider":"wallets"})"}), "done"s);
         QCOMPARE(desk.usableBy("shop"), "bank wallets"s);
         QCOMPARE(desk.usableBy("kiosk"), "theirs wallets"s);
+    }
+
+    void aFallbackIsGrantedAndEndsWithItsGrant()
+    {
+        GrantsDesk desk("fallback");
+        desk.sql("update tekil.provider set features = '{checkout}' where kind = 'generic'");
+        const auto state = [&desk] {
+            return desk.setting("merchant", "shop", "fallbackProvider") + ": " + desk.usableBy("shop");
+        };
+        QVERIFY(desk.seenBy("fin1", GrantsDesk::fallback("spare")).contains("ends_shared_use"));
+        QVERIFY(desk.seenBy("fin1", GrantsDesk::fallback("theirs")).contains("other_merchants_provider"));
+        QCOMPARE(desk.approveAndRun(desk.change("adm1", GrantsDesk::fallback("theirs"))), "executed"s);
+        QCOMPARE(state(), "theirs: bank spare theirs wallets"s);
+        QCOMPARE(desk.change("adm1", GrantsDesk::access("revoke", "shop", "theirs")).code, "done"s);
+        QCOMPARE(state(), ": bank spare wallets"s);
+
+        desk.asOwner(GrantsDesk::set("merchant", "shop", R"("provider":"spare","fallbackProvider":"bank")"));
+        QCOMPARE(state(), "bank: bank spare wallets"s);
+        desk.asOwner(GrantsDesk::set("merchant", "shop", R"("fallbackProvider":null)"));
+        QCOMPARE(state(), ": bank spare wallets"s);
+    }
+
+    void aFallbackMustBeAbleToTakeTheMerchantsCheckouts()
+    {
+        GrantsDesk desk("unfit");
+        QCOMPARE(desk.asOwner(GrantsDesk::set("provider", "theirs", R"("payoutsTo":"merchant")")), "done"s);
+        for (const auto& [provider, problem] : {std::pair("bank", "same_provider"),
+                                                {"spare", "no_checkout"},
+                                                {"wallets", "no_checkout"},
+                                                {"theirs", "pays_merchant"},
+                                                {"missing", "no_provider"}})
+            QCOMPARE(problemOf(desk.change("adm1", GrantsDesk::fallback(provider))), "fallbackProvider "s + problem);
+        desk.asOwner(GrantsDesk::set("provider", "spare", R"("features":"checkout")"));
+        QCOMPARE(desk.asOwner(GrantsDesk::fallback("spare")), "done"s);
+        QCOMPARE(problemOf(desk.change("adm1", GrantsDesk::set("provider", "spare", R"("features":null)"))),
+                 "features is_fallback"s);
+        QCOMPARE(problemOf(desk.change("adm1", GrantsDesk::set("merchant", "shop", R"("provider":"spare")"))),
+                 "provider same_provider"s);
     }
 
     void aRevocationThatWouldChangeNothingIsRefused()

@@ -261,6 +261,9 @@ private Q_SLOTS:
         change(u"provider"_s, u"cards"_s, u"credentials"_s,
                {{u"givenApiSecret"_s, u"sk_second"_s}, {u"removeProxyLogin"_s, u"yes"_s}});
         QCOMPARE(stored("apiSecret") + " " + stored("proxyLogin"), "sk_second none");
+        change(u"provider"_s, u"cards"_s, u"edit"_s, {{u"paymentMethods"_s, u"card,ideal"_s}});
+        change(u"merchant"_s, u"shop"_s, u"edit"_s, {{u"fallbackProvider"_s, u"cards"_s}});
+        QCOMPARE(setting("cards", "paymentMethods") + " " + setting("shop", "fallbackProvider"), "card,ideal cards");
         change(u"provider"_s, u"cards"_s, u"test"_s);
         QCOMPARE(m_console->sql("select count(*) from tekil.provider_test where result is null"), "1");
         change(u"provider"_s, u"cards"_s, u"schedule"_s, {{u"fetchFrom"_s, u"2026-03-05"_s}});

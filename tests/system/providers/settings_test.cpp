@@ -1,0 +1,63 @@
+// The settings of Stripe and iyzico on the command line.
+#include "tests/support/test_main.h"
+#include "tests/system/providers/provider_lab.h"
+
+#include <QTest>
+
+using namespace tekil::test;
+
+class ProviderSettingsTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<ProviderLab> m_lab;
+
+    std::string add(const std::string& name, const std::string& kind, std::vector<std::string> words = {}) const
+    {
+        words.insert(words.begin(), {"admin", "provider", "add", "--name", name, "--kind", kind, "--url",
+                                     m_lab->bankUrl(), "--secret-file", m_lab->file("secret", kApiSecret)});
+        return m_lab->tekild(words).output;
+    }
+    bool set(const std::string& noun, const std::string& name, const std::string& option,
+             const std::string& value) const
+    {
+        return m_lab->tekild({"admin", noun, "set", "--name", name, option, value}).exitCode == 0;
+    }
+    QByteArray list(const std::string& noun) const
+    {
+        return QByteArray::fromStdString(m_lab->tekild({"admin", noun, "list"}).output);
+    }
+
+private Q_SLOTS:
+    void initTestCase() { m_lab = std::make_unique<ProviderLab>(); }
+    void cleanupTestCase() { m_lab.reset(); }
+
+    void paymentMethodsAreStripesAndKeepItsVersion()
+    {
+        add("europe", "stripe", {"--payment-methods", "sepa_debit,card"});
+        QVERIFY(list("provider").contains(" sepa_debit,card\n"));
+        const std::string stored = "select concat(version, payment_methods) from tekil.provider where name = 'stripe'";
+        const std::string version = m_lab->sql(stored);
+        std::string most = "card";
+        for (int count = 1; count < 20; ++count)
+            most += ",p" + std::to_string(count);
+        QVERIFY(set("provider", "stripe", "--payment-methods", most));
+        for (const std::string& wrong : {most + ",ideal", "card,card"s, "iDEAL"s, "card,"s, std::string(41, 'a')})
+            QVERIFY2(!set("provider", "stripe", "--payment-methods", wrong), wrong.c_str());
+        QVERIFY(!set("provider", "iyzico", "--payment-methods", "card"));
+        QCOMPARE(m_lab->sql(stored), version + most);
+        QVERIFY(set("provider", "stripe", "--payment-methods", "none"));
+        QCOMPARE(m_lab->sql(stored), version);
+    }
+
+    void aFallbackIsListedUntilItIsRemoved()
+    {
+        QVERIFY(set("merchant", "shop", "--fallback-provider", "iyzico"));
+        QVERIFY(list("merchant").endsWith(" iyzico\n"));
+        QVERIFY(set("merchant", "shop", "--fallback-provider", "none"));
+        QVERIFY(list("merchant").endsWith(" -\n"));
+    }
+};
+
+TEKIL_TEST(ProviderSettingsTest)
+
+#include "settings_test.moc"
