@@ -12604,6 +12604,38 @@
         <source>This provider pays out to its one merchant. Change that under Providers, Owners first.</source>
         <translation>Bu sağlayıcı hakedişlerini tek işyerine ödüyor. Önce bunu Sağlayıcılar, Sahiplik altında değiştirin.</translation>
     </message>
+    <message>
+        <source>Fallback provider</source>
+        <translation>Yedek sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Takes checkouts while the default provider is unavailable.</source>
+        <translation>Varsayılan sağlayıcı kullanılamadığında ödeme sayfaları burada açılır.</translation>
+    </message>
+    <message>
+        <source>Payment methods</source>
+        <translation>Ödeme yöntemleri</translation>
+    </message>
+    <message>
+        <source>For example card,ideal,sepa_debit. Leave empty for cards only.</source>
+        <translation>Örneğin card,ideal,sepa_debit. Yalnızca kart için boş bırakın.</translation>
+    </message>
+    <message>
+        <source>List up to 20 different names in lower case and without spaces, such as card,ideal.</source>
+        <translation>En çok 20 farklı adı küçük harflerle ve boşluksuz yazın; örneğin card,ideal.</translation>
+    </message>
+    <message>
+        <source>The default provider and the fallback provider must differ.</source>
+        <translation>Varsayılan sağlayıcı ile yedek sağlayıcı farklı olmalıdır.</translation>
+    </message>
+    <message>
+        <source>A fallback provider must offer checkouts.</source>
+        <translation>Yedek sağlayıcı ödeme sayfası sunmalıdır.</translation>
+    </message>
+    <message>
+        <source>This is a merchant&apos;s fallback provider, so it needs checkouts. Remove that fallback first.</source>
+        <translation>Bu, bir işyerinin yedek sağlayıcısıdır ve ödeme sayfası sunmalıdır. Önce yedek sağlayıcı ayarını kaldırın.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
