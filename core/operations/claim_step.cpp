@@ -77,7 +77,7 @@ Result<db::Rows> readBack(db::Connection& connection, const Batch& batch)
 
 Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const Options& options,
                            const std::optional<std::vector<std::int64_t>>& closedProviders,
-                           const std::vector<std::string>& pausedEndpoints)
+                           const std::multimap<std::string, std::int64_t, std::less<>>& pausedEndpoints)
 {
     const auto encrypted = [&](const providers::TextFields& fields) {
         const Text json = fields.json();
@@ -95,10 +95,13 @@ Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const
                  encrypted(request.checkout ? withPage(request.buyer, request.checkout->page) : request.buyer));
         item.set("checkout", request.checkout ? Text(request.checkout->json()) : std::nullopt);
         item.set("destination", request.destination).set("metadata", request.metadata);
-        item.set("refusing_kinds", providers::refusingKinds(operation->subject()));
+        std::string refusing = providers::refusingKinds(operation->subject());
+        for (auto [paused, end] = pausedEndpoints.equal_range(nameOf(request.kind)); paused != end; ++paused)
+            refusing.append(",").append(std::to_string(paused->second));
+        item.set("refusing_kinds", refusing);
     }
     items[0].set("instance", options.instance).set("lease", milliseconds(options.lease));
-    items[0].set("closed_providers", closedProviders).set("paused_endpoints", pausedEndpoints);
+    items[0].set("closed_providers", closedProviders);
     return db::runBatch(connection, sql::operations::claim, items);
 }
 

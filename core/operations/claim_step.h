@@ -9,7 +9,7 @@ namespace tekil::operations {
 // Without `closedProviders`, they are being written again after lost commits, and a pause does not stop them.
 Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const Options& options,
                            const std::optional<std::vector<std::int64_t>>& closedProviders,
-                           const std::vector<std::string>& pausedEndpoints = {});
+                           const std::multimap<std::string, std::int64_t, std::less<>>& pausedEndpoints = {});
 
 class ClaimStep : public Step {
 public:

@@ -59,12 +59,12 @@ std::vector<std::int64_t> closedProviders(const Context& context)
     return closed;
 }
 
-std::vector<std::string> pausedEndpoints(const Context& context)
+std::multimap<std::string, std::int64_t, std::less<>> pausedEndpoints(const Context& context)
 {
-    std::vector<std::string> paused;
+    std::multimap<std::string, std::int64_t, std::less<>> paused;
     for (const auto& [id, sender] : context.providers.all())
         for (const auto& [endpoint, left] : sender.gate().pauses())
-            paused.push_back(std::to_string(id) + " " + endpoint);
+            paused.emplace(endpoint, id);
     return paused;
 }
 

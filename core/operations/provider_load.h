@@ -17,8 +17,8 @@ std::vector<ProviderCondition> providerConditions(const Context& context);
 
 // Those that get no new work: their breaker is open, their credentials are unusable, or they have all they may.
 std::vector<std::int64_t> closedProviders(const Context& context);
-// The endpoints that providers have throttled, each as the provider's id, a space and the name.
-std::vector<std::string> pausedEndpoints(const Context& context);
+// The endpoints that providers have throttled, each with its provider's id.
+std::multimap<std::string, std::int64_t, std::less<>> pausedEndpoints(const Context& context);
 std::optional<Response> refusalIfClosed(const Context& context, std::int64_t providerId, OperationKind kind);
 // Whether operations that no client waits for should wait in the database instead.
 bool isCrowded(const Context& context, std::int64_t providerId);

@@ -1,9 +1,8 @@
 -- Resolves the defaults of new requests, and claims the keys of those that may be executed. operations.read_back explains the rest.
 -- Nothing is claimed for the providers in :closed_providers: this engine takes on no new work for them at present.
 -- It is null for requests that are written again after lost commits, which a pause does not stop either.
--- :paused_endpoints closes a provider for one kind only.
 -- A token payment (:method) or a checkout (:checkout) has no payer. :features lists the features that a generic provider must have.
--- :refusing_kinds lists, for each request, the provider kinds that cannot take it.
+-- :refusing_kinds lists, for each request, the provider kinds that cannot take it, and the ids of providers that have throttled its kind.
 -- An operation on an existing payment (:payment) has that payment's account and provider, which need no check.
 -- A withdrawal's account is checked by its accept.
 -- Requests with the same route share the merchant's and provider's checks.
@@ -11,7 +10,7 @@
 -- offset 0: lookups go by key, however small the tables looked when this was planned.
 -- parameters: merchant[] key[] id[] hash[] account[] provider[] customer[] type[] invoice[] is_number[] amount[] currency[]
 -- parameters: description[] hash_version instance lease closed_providers method[] buyer[] credit_account[] refusing_kinds[] kind[]
--- parameters: payment[] checkout[] features[] destination[] metadata[] paused_endpoints
+-- parameters: payment[] checkout[] features[] destination[] metadata[]
 with request as (
     select unnest(:merchant::bigint[]) as merchant_id, unnest(:provider::text[]) as provider_name, unnest(:currency::text[]) as currency,
            unnest(:kind::text[]) as kind, unnest(:features::text[]) as features, unnest(:refusing_kinds::text[]) as refusing_kinds,
@@ -37,9 +36,9 @@ allowed as (
             where x.provider_id = case when i.provider_name is null then m.default_provider_id
                 else (select n.provider_id from tekil.provider n where n.name = i.provider_name) end offset 0) v
      where (:closed_providers::bigint[] is null
-            or v.provider_id <> all (:closed_providers::bigint[]) and v.provider_id || ' ' || i.kind <> all (:paused_endpoints::text[])
+            or v.provider_id <> all (:closed_providers::bigint[])
                and (i.kind not in ('refund', 'withdrawal') or not exists (select from tekil.outgoing_pause p where p.only_row)))
-       and (v.kind = any (string_to_array(i.refusing_kinds, ','))) is not true
+       and (array[v.kind, v.provider_id::text] && string_to_array(i.refusing_kinds, ',')) is not true
        and (i.has_payment
             or not v.disabled and (i.kind <> 'withdrawal' or m.withdrawals_allowed)
                and (i.features is null or v.kind <> 'generic' or v.features @> string_to_array(i.features, ','))
