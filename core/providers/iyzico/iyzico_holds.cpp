@@ -78,17 +78,15 @@ Subject formOf(const Subject& cancellation)
             .reference = cancellation.paymentReference};
 }
 
-// A form cannot be closed, so its cancellation only checks that the latest attempt failed. That changes nothing at
-// iyzico, so any other response declines it.
+// A form cannot be closed, so its cancellation only checks that the latest attempt failed.
 Report readForm(int status, const JsonValue& body, const Subject& subject)
 {
     const Report form = checkoutFlow().readInquiry(status, body, formOf(subject));
-    if (form.status == Status::RateLimited || form.status == Status::Unauthorized)
+    const bool isPaid = form.status == Status::Done || form.status == Status::Authorized;
+    if (!isPaid && form.status != Status::Pending)
         return {.status = form.status, .kind = subject.kind, .code = form.code, .providerStatus = form.providerStatus};
     const bool hasFailed = !form.lastDeclineCode.empty();
-    const char* obstacle = form.status == Status::Done || form.status == Status::Authorized ? "already_paid"
-                           : form.status == Status::Pending                                 ? "payment_in_progress"
-                                                                                            : "inquiry_failed";
+    const char* obstacle = isPaid ? "already_paid" : "payment_in_progress";
     return {.status = hasFailed ? Status::Done : Status::Declined,
             .kind = subject.kind,
             .operationId = subject.operationId.text(),
