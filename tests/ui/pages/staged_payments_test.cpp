@@ -94,6 +94,28 @@ private Q_SLOTS:
         shootScreens(*m_window, u"staged-checkout"_s);
     }
 
+    void aCheckoutShowsItsDeclineItsWaitAndItsSurcharge()
+    {
+        const std::string page = StagedSeed(m_console->database()).checkout("78", 10'000);
+        const auto report = [&](const std::string& outcome, const std::string& code, const std::string& details) {
+            m_console->database().sql("select 1 from tekil.finish_operations('{" + page + "}','{-1}','{null}','{"
+                                      + outcome + "}','{bank-78}','{" + code + "}','{200}',array['" + details
+                                      + "'],gen_random_uuid(),'{t}',null,null,array['" + details + "'])");
+        };
+        report("awaiting", "null", R"({"lastDeclineCode":"10051"})");
+        report("unknown", "pending", R"({"pendingReason":"review"})");
+        m_window = m_console->signInAt(u"payments"_s, u"operations1"_s);
+        const QString pending = textsUnder(inspect(page));
+        QVERIFY2(pending.contains(u"Waiting for\na fraud review"_s) && pending.contains(u"10051"_s),
+                 qPrintable(pending));
+        report("captured", "null", R"({"instalments":3,"surchargeMinor":450})");
+        m_window.reset();
+        m_window = m_console->signInAt(u"payments"_s, u"operations1"_s);
+        const QString paid = textsUnder(inspect(page));
+        QVERIFY2(paid.contains(u"Surcharge\n4.50 TRY\nCharged\n104.50 TRY"_s) && paid.contains(u"Instalments\n3"_s),
+                 qPrintable(paid));
+    }
+
     void aHoldIsCapturedInPart()
     {
         const StagedSeed seed(m_console->database());

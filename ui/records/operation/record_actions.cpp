@@ -105,7 +105,7 @@ QString RecordActions::obstacleTo(const QString& action) const
                    ? tr("The payment is fully refunded.")
                    : tr("Nothing is left to refund.");
     if (record.merchantStatus == u"AwaitingCustomer" && record.stages && !record.stages->isPageCancelable)
-        return tr("This provider cannot cancel an open checkout page. It expires by itself.");
+        return tr("This provider's page can be canceled only after a failed attempt. It expires by itself.");
     return {};
 }
 

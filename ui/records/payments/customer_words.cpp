@@ -49,6 +49,8 @@ constexpr const char* kBackPart = QT_TRANSLATE_NOOP("CustomerWords",
 constexpr const char* kBackUnderWay = QT_TRANSLATE_NOOP(
     "CustomerWords", "Your payment of %1 was charged on %2. A refund of %3 is being processed.");
 constexpr const char* kRequested = QT_TRANSLATE_NOOP("CustomerWords", "The original amount was %1.");
+constexpr const char* kSurcharge = QT_TRANSLATE_NOOP("CustomerWords",
+                                                     "The charge includes a surcharge of %1 for instalments.");
 constexpr const char* kChargedBack = QT_TRANSLATE_NOOP("CustomerWords",
                                                        "Your bank has returned %1 to you after a dispute.");
 constexpr const char* kTwiceDue = QT_TRANSLATE_NOOP(
@@ -137,7 +139,9 @@ QStringList outcomeSentences(const PaymentRecord& record, const Formatter& words
                                                     record.exponent, record.currency));
     if (text == kBackPart && cost.refundHeldMinor > 0)
         sentences << with(kRefunding, cost.refundHeldMinor);
-    if (cost.chargedMinor != record.amountMinor)
+    if (cost.adjustedMinor == 0 && cost.chargedMinor > record.amountMinor)
+        sentences.insert(1, with(kSurcharge, cost.chargedMinor - record.amountMinor));
+    else if (cost.chargedMinor != record.amountMinor)
         sentences << with(kRequested, record.amountMinor);
     if (cost.chargedBackMinor > cost.disputedMinor)
         sentences << with(kChargedBack, cost.chargedBackMinor - cost.disputedMinor);

@@ -66,6 +66,7 @@ PaymentRecord headOf(const Row& row)
     head.outcomes = json[u"outcomes"].toVariant().toStringList();
     head.evidence = json[u"evidence"].toArray();
     head.revision = json[u"revision"].toObject();
+    head.explanation = json[u"explanation"].toObject();
     head.dispute = json[u"dispute"].toObject();
     if (json[u"invoice_payment"].isObject())
         head.invoicePayment = operationOf(json[u"invoice_payment"].toObject());

@@ -5,6 +5,7 @@
 #include "ui/records/cases/case_kinds.h"
 #include "ui/records/operation/dispute_text.h"
 #include "ui/records/operation/revision_text.h"
+#include "ui/records/payments/explanation_facts.h"
 #include "ui/records/payments/stage_words.h"
 #include "ui/records/transfers/movement_text.h"
 #include "ui/widgets/text/amount_reading.h"
@@ -86,6 +87,10 @@ QString sentence(const QString& code)
         return Words::tr("The checkout page expired, and the provider reports no outcome");
     if (code == u"hold_overdue"_s)
         return Words::tr("The authorization expired, and the provider refuses to cancel it");
+    if (code == u"replayed_error"_s)
+        return Words::tr("The provider repeated its server error");
+    if (code == u"payment_in_progress"_s)
+        return Words::tr("The customer may still be paying");
     if (code == u"cannot_be_booked"_s)
         return Words::tr("The request could not be accepted after a restore");
     return obstacleText(code);
@@ -281,7 +286,10 @@ QVector<Fact> costFactsOf(const PaymentRecord& record)
         const std::int64_t released = isHold ? record.amountMinor - (cost.chargedMinor - cost.adjustedMinor) : 0;
         add(isHold ? Words::tr("Authorized amount") : Words::tr("Requested"), record.amountMinor);
         add(Words::tr("Not captured"), released);
-        add(Words::tr("Adjustment"), cost.chargedMinor - record.amountMinor + released);
+        const std::int64_t surcharge = std::max<std::int64_t>(
+            cost.chargedMinor - cost.adjustedMinor - record.amountMinor, 0);
+        add(Words::tr("Surcharge"), surcharge);
+        add(Words::tr("Adjustment"), cost.chargedMinor - record.amountMinor + released - surcharge);
         facts << Fact{Words::tr("Charged"), money(cost.chargedMinor), true};
     }
     for (const ExtraCharge& charge : record.extraCharges)
@@ -331,9 +339,12 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
     else if (record.status() == Shape::Failed || record.shownStatus == u"Failed")
         facts << Fact{Words::tr("Failure reason"), whyFailed(record), true};
     add(Words::tr("Decline code"), record.declineCode, true);
+    facts += explanationFactsOf(record);
     add(Words::tr("Outcome from"), sourceOfOutcome(record.outcomeSource));
     if (record.isPayment() && record.source != u"account")
         add(Words::tr("Paid with"), sourceText(record));
+    if (const int instalments = record.explanation[u"instalments"].toInt(); instalments > 1)
+        add(Words::tr("Instalments"), QString::number(instalments));
     if (record.kind == u"withdrawal") {
         add(Words::tr("Destination"), transfers::destinationText(record), !record.destination.isEmpty());
         add(Words::tr("Return code"), record.reason);

@@ -1,0 +1,10 @@
+// What a provider said about a refusal, a failed attempt on its page, or a pending operation.
+#pragma once
+
+#include "ui/records/payments/payment_words.h"
+
+namespace tekil::ui::payments {
+
+QVector<Fact> explanationFactsOf(const PaymentRecord& record);
+
+} // namespace tekil::ui::payments
