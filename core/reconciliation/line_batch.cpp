@@ -42,6 +42,7 @@ std::optional<std::string> otherReferences(const SettlementLine& line)
 {
     const References& refs = line.refs;
     const std::string reserve = line.reserveMinor == 0 ? std::string() : std::to_string(line.reserveMinor);
+    const std::string remainder = line.itemRemainder ? std::to_string(*line.itemRemainder) : std::string();
     JsonWriter json;
     bool any = false;
     for (const auto& [name, text] : {std::pair{"modification", &refs.modification},
@@ -57,6 +58,7 @@ std::optional<std::string> otherReferences(const SettlementLine& line)
                                      {"cardLast4", &refs.cardLast4},
                                      {"dispute", &refs.dispute},
                                      {"trace", &refs.trace},
+                                     {"itemRemainder", &remainder},
                                      {"reserveMinor", &reserve},
                                      {"reserveUntil", &line.reserveUntil}})
         if (!text->empty()) {

@@ -379,6 +379,7 @@ void readFile(Table& table, Profile& profile)
     table.read("padded_cells", profile.paddedCells);
     table.read("needs_end", profile.needsEnd);
     table.read("payouts_balance", profile.payoutsBalance);
+    table.read("item_rows", profile.itemRows);
     table.read("rounding_minor", profile.roundingMinor);
     if (profile.roundingMinor < 0 || profile.roundingMinor > 1)
         table.wrong(reason("setting_rounding"));

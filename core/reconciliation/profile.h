@@ -172,6 +172,7 @@ struct Profile {
 
     bool payoutsBalance = false; // a payout is the sum of its lines
     std::int64_t roundingMinor = 0;
+    bool itemRows = false; // a charge or a refund has one row per basket item
 };
 
 // Whether the profile ignores a column or a title row of this folded name.

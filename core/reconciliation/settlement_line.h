@@ -87,6 +87,7 @@ struct SettlementLine {
     std::optional<Money> fee;            // a cost is above zero
     std::optional<Money> net;            // signed
     std::int64_t netRemainder = 0; // exact net less `net`, in 1/kRemainderScale of a minor unit
+    std::optional<std::int64_t> itemRemainder; // the same of `gross`; set if the row is one item of a basket
     // Withheld from the net amount, in its currency: gross - fee - reserve = net. No part of the line's identity.
     std::int64_t reserveMinor = 0;
     std::string reserveUntil; // the release date, if stated

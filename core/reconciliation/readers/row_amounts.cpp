@@ -313,13 +313,14 @@ std::vector<CellAmount> RowAmounts::amountsIn(const CsvRecord& record, const std
 // Sets the line's fee if it explains the net amount.
 bool RowAmounts::acceptFee(SettlementLine& line, const Money& fee)
 {
-    if (applyFee(line, fee, m_profile.roundingMinor))
+    const std::int64_t rounding = m_profile.roundingMinor + (line.itemRemainder.value_or(0) != 0 ? 1 : 0);
+    if (applyFee(line, fee, rounding))
         return true;
     // In a file without signs, the net amount shows whether a refund's commission is charged or returned.
     const bool isOpen = m_profile.sign != SignRule::Signed && m_profile.sign != SignRule::DebitCredit
                         && !m_columns.has(Role::FeeDirection) && (line.gross.value().minor() < 0 || fee.minor() < 0);
     const auto turned = Money(0, fee.currency()).minus(fee);
-    if (!isOpen || !turned || !applyFee(line, *turned, m_profile.roundingMinor))
+    if (!isOpen || !turned || !applyFee(line, *turned, rounding))
         return false;
     for (CellAmount& cell : m_read)
         if (std::ranges::find(m_columns.fees(), cell.column) != m_columns.fees().end())
@@ -374,8 +375,10 @@ Result<void> RowAmounts::read(const CsvRecord& record, SettlementLine& line)
     if (!netCurrency)
         return netCurrency.error();
     const bool hasTwo = m_profile.sign == SignRule::DebitCredit;
-    const auto gross = hasTwo ? readTwoColumns(record, Role::GrossDebit, Role::GrossCredit, *currency, nullptr)
-                              : readOneColumn(record, Role::Gross, *currency, line, nullptr);
+    const bool isItem = m_profile.itemRows && isOfCustomer(line.kind) && !line.refs.modification.empty();
+    std::int64_t* remainder = isItem ? &line.itemRemainder.emplace(0) : nullptr;
+    const auto gross = hasTwo ? readTwoColumns(record, Role::GrossDebit, Role::GrossCredit, *currency, remainder)
+                              : readOneColumn(record, Role::Gross, *currency, line, remainder);
     if (!gross)
         return gross.error();
     const auto net = hasTwo ? readTwoColumns(record, Role::NetDebit, Role::NetCredit, *netCurrency, &line.netRemainder)

@@ -1,4 +1,4 @@
--- needs: bookings/is_duplicate corrections/moved_minor bookings/is_denial bookings/case_report bookings/resolved_excess settlement/files/told_elsewhere disputes/chargeback_movements
+-- needs: settlement/items/item_remainder bookings/is_duplicate corrections/moved_minor bookings/is_denial bookings/case_report bookings/resolved_excess settlement/files/told_elsewhere disputes/chargeback_movements
 -- The provider's movements behind a case about a charge, a fee or a chargeback. See tekil.case_movements.
 create or replace function tekil.charge_movements(c tekil.reconciliation_case, paid tekil.payment) returns setof tekil.movement
     language plpgsql stable
@@ -28,9 +28,11 @@ begin
          where l.kind in ('sale', 'capture_reversal') and not exists (
                select from tekil.case_report r
                 where r.kind = 'duplicate_charge' and r.subject = c.subject
-                  and (r.line_id = l.line_id or r.line_id is null and r.truth = l.provider_ref))),
+                  and (r.line_id = l.line_id or (r.line_id is null or l.other_refs ? 'itemRemainder' and r.truth <> paid.provider_reference)
+                                                and r.truth = l.provider_ref))),
     mismatch (amount_minor, currency) as (
-        select coalesce((k.corrected ->> 'amountMinor')::bigint, l.amount_minor), coalesce(k.corrected ->> 'currency', l.currency)
+        select coalesce((k.corrected ->> 'amountMinor')::bigint, l.amount_minor + tekil.item_remainder(l.other_refs), l.amount_minor),
+               coalesce(k.corrected ->> 'currency', l.currency)
           from capture l
           left join lateral (select r.facts -> 'correction' as corrected from tekil.case_report r
                               where r.kind = 'corrected_line' and r.subject = c.subject and r.line_id = l.line_id

@@ -11,6 +11,15 @@ using namespace std::string_literals;
 class StagedSettlementTest : public QObject {
     Q_OBJECT
 
+    static std::string itemReport(const std::vector<std::string>& items)
+    {
+        std::string csv
+            = "transactionDate,transactionType,installment,paymentId,paymentTxId,paidPrice,conversationId\n";
+        for (const std::string& item : items)
+            csv += "2026-03-02 10:00:00,auth,3," + item + "\n";
+        return csv;
+    }
+
 private Q_SLOTS:
     void init() { m_shop = std::make_unique<StagedShop>(); }
     void cleanup()
@@ -75,6 +84,34 @@ private Q_SLOTS:
         m_shop->books.letTimePass();
         QCOMPARE(m_shop->books.apply(), "1 settled"s);
         QCOMPARE(m_shop->books.count("settlement_match") + m_shop->books.cases(), "1"s);
+    }
+
+    // The first item with its surcharge happens to equal the price of the whole order.
+    void instalmentsWaitForTheInquiryThatReportsTheirSurcharge()
+    {
+        const auto basket = m_shop->page(), single = m_shop->page();
+        m_shop->books.import(itemReport(
+            {"7,1,100.00," + basket->id.text(), "7,2,25.00," + basket->id.text(), "8,3,104.00," + single->id.text()}));
+        QCOMPARE(m_shop->books.apply() + m_shop->books.cases(), "2 ask"s);
+        QCOMPARE(m_shop->status(basket) + " " + m_shop->of(single, "is_prompted"), "AwaitingCustomer t"s);
+    }
+
+    void itemsMatchTheChargedAmount()
+    {
+        const auto hold = m_shop->hold();
+        m_shop->report(hold, {"captured", "HOLD", "80.00"});
+        m_shop->books.import(itemReport({"HOLD,1,39.995," + hold->id.text(), "HOLD,2,40.005," + hold->id.text()}));
+        m_shop->books.apply();
+        QCOMPARE(m_shop->books.count("settlement_match") + m_shop->books.cases(), "2"s);
+    }
+
+    void aLateChargeHasTheSumOfItsItems()
+    {
+        const auto hold = m_shop->hold();
+        m_shop->answer(m_shop->cancel(hold), {"canceled"});
+        m_shop->books.import(itemReport({"7,1,60.00," + hold->id.text(), "7,2,44.00," + hold->id.text()}));
+        QCOMPARE(m_shop->books.apply(), "1 late_capture"s);
+        QCOMPARE(m_shop->books.sql("select sum(amount_minor) from tekil.case_report"), "10400"s);
     }
 
     void aLineThatCameBeforeItsReferenceIsMatchedLater()

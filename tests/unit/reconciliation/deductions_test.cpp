@@ -71,6 +71,15 @@ private Q_SLOTS:
         }
     }
 
+    void anItemMayRoundAgainstAllOfItsDeductions()
+    {
+        const SettlementLine line = onlyLineOf(
+            "transactionType,paymentId,paymentTxId,transactionDate,paidPrice,iyziCommissionFee,"
+            "iyziCommissionRateAmount,blockageRateAmountMerchant,merchantPayoutAmount\n"
+            "auth,5,6,2026-04-02,10.0040,0.2550,0.2550,1.0050,8.4890\n");
+        QCOMPARE(line.itemRemainder.value_or(0), 40'000'000);
+    }
+
     void aLineKeepsItsReleasedIdentity()
     {
         SettlementLine line = onlyLineOf(posExtract("Net Tutar", "Satış;200,00;195,80")), released = line;

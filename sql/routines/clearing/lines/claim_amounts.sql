@@ -1,4 +1,4 @@
--- needs: clearing/clearing_id clearing/posting/settlement_leg clearing/lines/line_owners clearing/lines/line_day settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/withdrawals/withdrawal_line
+-- needs: settlement/items/item_carry clearing/clearing_id clearing/posting/settlement_leg clearing/lines/line_owners clearing/lines/line_day settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/withdrawals/withdrawal_line
 -- Completes rows of tekil.clearing_line. A line of a payment or a withdrawal claims its amount, unless another report has. Returns, once
 -- per line, what changes the payout without any payment: adjustments, reserves, conversions, top-ups and loans.
 create or replace function tekil.claim_amounts(line_ids bigint[], owners tekil.line_owners) returns tekil.settlement_leg[]
@@ -30,6 +30,7 @@ begin
                             and tekil.is_told_in_parts(l) then 0
                     -- A dispute's fee that was not posted with the line is posted with the dispute.
                     else g.gross_minor - case when l.kind like 'chargeback%' then coalesce(l.fee_minor, 0) - c.fee_minor else 0 end
+                         + case when tekil.item_remainder(l.other_refs) <> 0 and l.currency = c.currency then tekil.item_carry(l) else 0 end
                     end as claimed_minor,
                case when c.adjusted_minor <> 0 then 0
                     when l.kind in ('adjustment', 'reserve', 'conversion') and l.provider_type is distinct from 'payout_reversal' then -g.gross_minor

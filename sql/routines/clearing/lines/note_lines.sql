@@ -18,7 +18,8 @@ begin
                coalesce(p.merchant_id, (select x.merchant_id from tekil.withdrawal x where x.withdrawal_id = l.withdrawal_id)) as merchant_id,
                tekil.line_day(l.event_at, coalesce(l.booking_date, l.value_date), owners.file_zone, owners.ledger_zone) as day, l.value_date,
                coalesce(l.settled_minor, l.amount_minor) - coalesce(l.fee_minor, 0) - coalesce((l.other_refs ->> 'reserveMinor')::bigint, 0)
-                   - m.net_minor as excess_minor, coalesce(l.net_remainder, 0) as remainder,
+                   - m.net_minor as excess_minor,
+               coalesce(l.net_remainder, 0) - coalesce(case when l.payment_id is not null then l.other_refs ->> 'itemRemainder' end::int, 0) as remainder,
                -- A payment's only line needs nothing of tekil.claim_amounts.
                p.is_only and l.kind = 'sale' and l.currency = m.currency and l.settled_minor is null and l.other_refs -> 'reserveMinor' is null as is_plain,
                case when l.kind = 'payout' then 0 else m.net_minor end as net_minor,

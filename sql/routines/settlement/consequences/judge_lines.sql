@@ -1,4 +1,4 @@
--- needs: settlement/consequences/page_verdict clearing/lines/may_be_ours reports/judge_line people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
+-- needs: settlement/consequences/page_verdict settlement/items/item_lines settlement/items/may_have_surcharge settlement/items/may_be_refund_part clearing/lines/may_be_ours reports/judge_line people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
 -- What follows from lines of settlement files, from rows alone: shown by a preview, and done by tekil.apply_consequences.
 -- A truth is what tells one fact of a case from another; the provider's reference, as where an engine finds the same.
 create or replace function tekil.judge_lines(consequence_ids bigint[]) returns setof tekil.settlement_verdict
@@ -22,7 +22,11 @@ as $$
            l.provider_ref, l.amount_minor, l.currency,
            jsonb_strip_nulls(jsonb_build_object('fileId', l.file_id, 'file', f.name, 'physicalLine', l.physical_line,
                'kind', l.kind, 'providerReference', l.provider_ref, 'merchantReference', l.merchant_ref,
-               'operationReference', l.operation_ref, 'amountMinor', l.amount_minor, 'currency', l.currency,
+               'operationReference', l.operation_ref, 'currency', l.currency,
+               -- The items of an extra charge are one fact.
+               'amountMinor', coalesce(case when v.verdict in ('late_capture', 'duplicate_charge') and l.other_refs ? 'itemRemainder' then (
+                   select round(sum(i.exact_minor))::bigint from tekil.item_lines(l.payment_id, l.file_id) i
+                    where i.is_sale and i.provider_ref = l.provider_ref and (i.part is null or v.verdict = 'late_capture')) end, l.amount_minor),
                'lineId', l.line_id, 'rule', m.rule, 'refundId', l.refund_id, 'withdrawalId', l.withdrawal_id,
                'unreadColumn', u.column_name, 'correction', case when c.is_corrected then c.facts - 'hash' end))
       from tekil.settlement_consequence c
@@ -40,7 +44,7 @@ as $$
               as is_taken,
           l.provider_ref <> p.provider_reference as is_other,
           -- Its own place among the instalments is free, and others are taken.
-          m.line_id is null and l.instalments > 1
+          m.line_id is null and l.instalments > 1 and l.other_refs -> 'itemRemainder' is null
               and (select bool_and(o.part not in (0, l.instalment)) from tekil.settlement_match o where o.leg_id = l.payment_id) is true
               as is_wrong_part,
           exists (select from tekil.settlement_line o join tekil.settlement_file h on h.file_id = o.file_id
@@ -66,7 +70,7 @@ as $$
           m.rule = 'R8' and exists (
               select from tekil.settlement_match o join tekil.settlement_line x on x.line_id = o.line_id
                 join tekil.settlement_file h on h.file_id = x.file_id
-               where o.leg_id = l.payment_id and h.consequences = 'held' and h.file_id <> c.file_id) as needs_held) s
+               where o.leg_id = coalesce(l.refund_id, l.payment_id) and h.consequences = 'held' and h.file_id <> c.file_id) as needs_held) s
       cross join lateral (select case
           when c.is_corrected then 'corrected_line'
           when l.withdrawal_id is not null or l.kind in ('withdrawal', 'withdrawal_return') then tekil.withdrawal_verdict(l)
@@ -85,6 +89,7 @@ as $$
           when l.kind = 'void' and l.refund_id is null and coalesce(p.status, 'Failed') = 'Failed' then 'settled'
           when l.kind = 'refund_reversal' then case when p.operation_id is null then 'settled' else 'refund_contradicted' end
           when l.kind in ('refund', 'void') then case
+              when m.line_id is null and tekil.may_be_refund_part(l) then 'wait'
               -- One of several equal ones: which of them, their ends will tell.
               when r.refund_id is null then case when exists (
                   select from tekil.refund o
@@ -95,9 +100,9 @@ as $$
               when r.status = 'Failed' then coalesce(
                   (tekil.judge_line(r.refund_id, l, case l.provider_ref when r.provider_reference then l.provider_ref end)).case_kind, 'settled')
               when m.line_id is null and s.is_taken then 'refund_contradicted'
-              when (r.currency, -r.amount_minor) <> (l.currency, l.amount_minor) then 'refund_mismatch'
+              when m.rule is distinct from 'R8' and (r.currency, -r.amount_minor) <> (l.currency, l.amount_minor) then 'refund_mismatch'
               when r.status = 'Completed' and m.line_id is not null then 'settled'
-              when r.status = 'Unknown' and m.line_id is not null then 'refunded'
+              when r.status = 'Unknown' and m.line_id is not null and s.needs_held is not true then 'refunded'
               -- Known by another reference: it is not the one that we asked for.
               when r.status = 'Completed' and c.tries > 0 then 'unexpected_refund'
               else 'wait' end
@@ -111,6 +116,8 @@ as $$
           -- A hold may have been captured at the provider, perhaps in part. An inquiry says so, if the provider has them.
           when p.stage in ('Authorized', 'AwaitingCustomer') and c.tries < 8 and l.currency = p.currency and l.amount_minor <= p.amount_minor
                and (select g.is_manual from tekil.staged_payment g where g.payment_id = p.operation_id) then 'ask'
+          when tekil.may_have_surcharge(p.stage, l.instalments, l.other_refs) and f.imported_at > clock_timestamp() - interval '3 days'
+              then case when c.tries < 8 then 'ask' else 'wait' end
           when s.taken is not null then case when (l.currency, s.taken) is distinct from (p.currency, s.money) then 'amount_mismatch'
                                              when p.status = 'Completed' then 'settled' when 'Unknown' in (p.status, p.stage) then 'charged' else 'wait' end
           when m.line_id is not null then case coalesce(p.stage, p.status) when 'Completed' then case when s.is_other_sum then 'amount_mismatch' else 'settled' end when 'Unknown' then case when s.needs_held then 'wait' when s.is_other_sum then 'amount_mismatch' else 'charged' end
@@ -140,7 +147,7 @@ as $$
           when w.verdict not in ('charged', 'refunded', 'late_capture', 'refund_contradicted') then w.verdict
           when u.column_name is null and (m.rule in ('R7', 'R8') and exists (
               select from tekil.settlement_match o join tekil.settlement_line x on x.line_id = o.line_id
-               where o.leg_id = l.payment_id and x.unread_column is not null)) is not true then w.verdict
+               where o.leg_id = coalesce(l.refund_id, l.payment_id) and x.unread_column is not null)) is not true then w.verdict
           when exists (select from tekil.reconciliation_case_fact x
                         where x.kind = 'unconfirmed_line' and x.subject = l.payment_id and x.truth = 'line ' || l.line_id)
               then case when w.verdict in ('charged', 'refunded') then 'wait'

@@ -1,4 +1,4 @@
--- needs: settlement/files/settlement_count
+-- needs: settlement/items/may_have_surcharge settlement/files/settlement_count
 -- Matches lines whose payment or refund is known and whose money is the same: one line a leg, the first of the file first,
 -- by the unique indexes. With is_ended only legs that are Completed, else only those that have not ended.
 -- Everything is looked up by key, row by row: a plan for a batch must not depend on how large the tables were yesterday.
@@ -18,6 +18,7 @@ as $$
           cross join lateral (
               select p.status, p.currency, coalesce(p.captured_minor, p.amount_minor) as money, p.provider_reference
                 from tekil.payment p where l.kind = 'sale' and p.operation_id = l.payment_id
+                 and not tekil.may_have_surcharge(p.stage, l.instalments, l.other_refs)
               union all
               -- Many sources write the payment's reference beside a refund, and the refund's own in another place.
               select r.status, r.currency, -r.amount_minor,

@@ -1,4 +1,4 @@
--- needs: settlement/files/settlement_count settlement/files/told_elsewhere settlement/matching/is_given_back
+-- needs: settlement/items/match_items settlement/files/settlement_count settlement/files/told_elsewhere settlement/matching/is_given_back
 -- Matches what no line alone can settle, of payments that these lines are about: several captures that are the payment
 -- together, also from earlier files, each counted once however often it is exported; and a charge that the provider knows by another reference than it told us, where
 -- there is no better one.
@@ -12,6 +12,7 @@ as $$
     with paid as (
         select distinct l.payment_id from tekil.settlement_line l
          where l.line_id = any (line_ids) and l.payment_id is not null and l.kind = 'sale' and l.is_booked
+           and l.other_refs -> 'itemRemainder' is null
            and (select m.line_id from tekil.settlement_match m where m.line_id = l.line_id) is null),
     rest as (
         select l.line_id, l.payment_id, l.amount_minor, l.named_by, p.money,
@@ -36,6 +37,8 @@ as $$
         on conflict do nothing
         returning rule)
     select 'match', m.rule, count(*) from made m group by m.rule
+    union all
+    select * from tekil.match_items(line_ids)
 $$;
 revoke all on function tekil.match_rest(bigint[]) from public;
 grant execute on function tekil.match_rest(bigint[]) to tekil_engine;

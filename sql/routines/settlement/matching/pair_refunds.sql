@@ -1,4 +1,4 @@
--- needs: payments/charge_reference settlement/files/told_elsewhere settlement/matching/is_told_in_parts
+-- needs: settlement/items/pair_refund_items settlement/items/may_be_refund_part payments/charge_reference settlement/files/told_elsewhere settlement/matching/is_told_in_parts
 -- Says which refund each of these lines is about that name only the payment (many sources call one of the same day a void): of refunds
 -- of the same money that no line names yet the first line means the first, and so on; first the lines that have the reference of the
 -- payment's own charge. Refunds that are Completed go first. One whose end is not known is named only where there is a line for each of them,
@@ -10,6 +10,8 @@ create or replace function tekil.pair_refunds(line_ids bigint[]) returns void
     set enable_seqscan = off
     set jit = off
 as $$
+    select tekil.pair_refund_items(line_ids);
+
     -- A line that names an extra charge is about Tekil's refund of that charge.
     update tekil.settlement_line l set refund_id = n.refund_id
       from (select distinct on (f.refund_id) f.refund_id, x.line_id
@@ -42,7 +44,7 @@ as $$
               select coalesce(n.charge, (select p.provider_reference in (x.provider_ref, x.original_ref) from tekil.payment p
                                           where p.operation_id = x.payment_id), false) as is_own) c
          where x.line_id = any (line_ids) and x.kind in ('refund', 'void') and x.refund_id is null and x.payment_id is not null
-           and not exists (select from tekil.told_elsewhere(x))
+           and not exists (select from tekil.told_elsewhere(x)) and not tekil.may_be_refund_part(x)
            -- What the provider gives back of another charge is none of ours.
            and n.charge is not false),
     given as (
