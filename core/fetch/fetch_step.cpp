@@ -2,6 +2,7 @@
 
 #include "core/base/digest.h"
 #include "core/base/fault.h"
+#include "core/fetch/dispute_store.h"
 #include "core/fetch/iyzico_source.h"
 #include "core/fetch/stripe_source.h"
 #include "core/reconciliation/settlement_import.h"
@@ -233,6 +234,14 @@ Result<void> runStep(db::Connection& connection, const Step& step,
                      const std::function<bool()>& goesOn)
 {
     const StepImports imports(connection, step, goesOn);
+    bool hasPending = false;
+    std::vector<Uuid> holds;
+    const auto noteUndecided = [&](std::optional<Uuid> hold) {
+        if (hold)
+            holds.push_back(*hold);
+        else
+            hasPending = true;
+    };
     const Session session{.get = [&](const http::OutRequest& request) -> Result<JsonValue> {
                               const auto renewed = imports.renewLease();
                               return renewed ? get(request) : renewed.error();
@@ -245,13 +254,16 @@ Result<void> runStep(db::Connection& connection, const Step& step,
                           .isFetched = [&](const std::string& unit) -> Result<bool> {
                               const auto places = imports.newAmong({sha256(unit)});
                               return places ? Result<bool>(places->empty()) : places.error();
-                          }};
+                          },
+                          .noteUndecided = noteUndecided,
+                          .reportDispute = std::bind_front(storeDispute, std::ref(connection), step.providerId),
+                          .openDisputes = [&] { return openDisputes(connection, step.providerId); }};
     const auto page = sourceOf(step.kind).fetch(session, step.slice);
     if (!page)
         return page.error();
     db::Params params;
     params.add(step.providerId).add(step.lease).add(dateOf(step.slice.day)).add(*page).add(step.slice.isToday);
-    return notifyConsoles(connection, connection.run(sql::fetch::advance, params));
+    return notifyConsoles(connection, connection.run(sql::fetch::advance, params.add(hasPending).add(holds)));
 }
 
 Result<void> failStep(db::Connection& connection, const Step& step, const std::optional<Failure>& failure)

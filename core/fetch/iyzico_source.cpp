@@ -32,6 +32,15 @@ std::optional<std::string> typeOf(const JsonValue& row)
     return "unknown: type " + type + ", phase " + phase + ", status " + status;
 }
 
+void noteIfUndecided(const Session& session, const JsonValue& row)
+{
+    if (row.textOf("transactionStatus") == "0")
+        session.noteUndecided(std::nullopt);
+    else if (const auto id = Uuid::fromText(row.textOf("conversationId"));
+             id && row.textOf("paymentPhase") == "PRE_AUTH")
+        session.noteUndecided(*id);
+}
+
 // A partial refund's row can have the refund in `price`, and the whole payment in `paidPrice`.
 std::string_view grossOf(const JsonValue& row)
 {
@@ -108,9 +117,10 @@ Result<std::string> fetchIyzico(const Session& session, const Slice& slice)
         pages = count ? *count : 0;
         const auto before = std::ssize(batch.rows);
         for (const JsonValue& row : rows.items)
-            if (const auto type = typeOf(row))
-                if (std::string line = transactionRow(row, *type); !earlier.contains(line))
-                    batch.rows.push_back(std::move(line));
+            if (const auto type = typeOf(row); !type)
+                noteIfUndecided(session, row);
+            else if (std::string line = transactionRow(row, *type); !earlier.contains(line))
+                batch.rows.push_back(std::move(line));
         earlier.insert(batch.rows.begin() + before, batch.rows.end());
     }
     if (const auto imported = session.import(batch); !imported)

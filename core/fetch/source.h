@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/json.h"
+#include "core/base/uuid.h"
 #include "core/http/client.h"
 
 #include <cstdint>
@@ -34,6 +35,10 @@ struct Session {
     std::function<Result<JsonValue>(const http::OutRequest&)> get;
     std::function<Result<void>(const Batch&)> import; // leaves out the rows that were fetched before
     std::function<Result<bool>(const std::string& unit)> isFetched;
+    // A row was left out that may still move money, so later passes read this day again. A hold gives its payment.
+    std::function<void(std::optional<Uuid> hold)> noteUndecided = {};
+    std::function<Result<void>(const std::string& dispute)> reportDispute = {}; // an object of the Tekil protocol
+    std::function<Result<std::vector<std::string>>()> openDisputes = {}; // their references
 };
 
 struct Source {

@@ -2,8 +2,12 @@
 
 #include "core/base/clock.h"
 #include "core/providers/stripe/stripe_amounts.h"
+#include "core/providers/stripe/stripe_disputes.h"
+
+#include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <numeric>
 
 namespace tekil::fetch {
 
@@ -61,6 +65,23 @@ std::string categoryOf(const JsonValue& transaction)
     return category;
 }
 
+// What a converted transaction is in the customer's currency. A partial capture has one for the captured part. If it
+// was made with an API version before 2025-03-31, it has one for the whole hold, and a reversal of the rest.
+std::string customerAmountCell(const JsonValue& transaction)
+{
+    constexpr std::int64_t kRateScale = 10'000'000'000;
+    const JsonValue& source = transaction.at("source");
+    const auto rate = minorFromDecimal(transaction.textOf("exchange_rate"), 10);
+    const auto held = wholeOf(source, "amount"), captured = wholeOf(source, "amount_captured");
+    if (!held || !captured || *captured <= 0 || *captured >= *held)
+        return amountCell(source, "amount");
+    std::int64_t midpoint = 0;
+    const bool isWhole = wholeOf(source, "amount_refunded") >= *held - *captured && rate
+                         && !__builtin_mul_overflow(std::midpoint(*held, *captured), *rate, &midpoint)
+                         && wholeOf(transaction, "amount") > midpoint / kRateScale + 1;
+    return amountCell(source, isWhole ? "amount" : "amount_captured");
+}
+
 std::string balanceRow(const JsonValue& transaction, const JsonValue& payout = {})
 {
     const JsonValue& source = transaction.at("source");
@@ -73,7 +94,7 @@ std::string balanceRow(const JsonValue& transaction, const JsonValue& payout = {
                    amountCell(transaction, "net"), categoryOf(transaction), referenceOf(source),
                    referenceOf(isCharge ? source : source.at("charge")), referenceOf(source.at("payment_intent")),
                    isCharge || isRefund ? metadata.textOf("operation_id") : "",
-                   isCharge ? metadata.textOf("order_id") : "", isConverted ? amountCell(source, "amount") : "",
+                   isCharge ? metadata.textOf("order_id") : "", isConverted ? customerAmountCell(transaction) : "",
                    isConverted ? source.textOf("currency") : "", payout.textOf("id"),
                    timeCell(payout, "arrival_date")});
 }
@@ -85,6 +106,11 @@ std::string payoutRow(const JsonValue& payout)
                    timeCell(payout, "arrival_date"), payout.textOf("status"), payout.at("trace_id").textOf("value")});
 }
 
+bool isDisputeId(std::string_view id)
+{
+    return id.starts_with("du_") || id.starts_with("dp_");
+}
+
 // Only the object of a dispute or a refund names its payment, so it is retrieved if the list has not expanded it.
 Result<void> expandSource(const Session& session, JsonValue& transaction)
 {
@@ -92,7 +118,7 @@ Result<void> expandSource(const Session& session, JsonValue& transaction)
     if (source == transaction.members.end())
         return {};
     const std::string& id = source->value.text;
-    const bool isDispute = id.starts_with("du_") || id.starts_with("dp_");
+    const bool isDispute = isDisputeId(id);
     if (!isDispute && !id.starts_with("re_"))
         return {};
     auto object = session.get(
@@ -197,6 +223,29 @@ Result<void> fetchPayouts(const Session& session, const Slice& slice)
     return done;
 }
 
+// A loss moves no money, so no balance transaction reports it. A dispute that cannot be read must not stop the fetch.
+Result<void> fetchOpenDisputes(const Session& session)
+{
+    constexpr int kMostFailures = 3;
+    const auto ids = session.openDisputes();
+    if (!ids)
+        return ids.error();
+    int failures = 0;
+    for (const std::string& id : *ids) {
+        if (!isDisputeId(id) || failures == kMostFailures)
+            continue;
+        const auto dispute = session.get({.method = "GET", .path = "/v1/disputes/" + http::percentEncode(id)});
+        auto done = dispute ? session.reportDispute(providers::translateStripeDispute(*dispute)) : dispute.error();
+        if (done)
+            continue;
+        if (done.error().code != ErrorCode::ProviderUnavailable)
+            return done;
+        spdlog::warn("cannot retrieve the dispute {}: {}", id, done.error().detail);
+        ++failures;
+    }
+    return {};
+}
+
 } // namespace
 
 Result<std::string> fetchStripe(const Session& session, const Slice& slice)
@@ -207,16 +256,27 @@ Result<std::string> fetchStripe(const Session& session, const Slice& slice)
             return payouts.error();
     const Days day{slice.day, slice.day};
     Batch batch{.profile = "stripe-balance", .name = "stripe-balance-" + dateOf(slice.day), .header = kBalanceHeader};
+    std::vector<std::string> disputes;
     const auto add = [&](const JsonValue& transaction) {
-        if (!day.exclude(transaction))
-            batch.rows.push_back(balanceRow(transaction));
+        const JsonValue& source = transaction.at("source");
+        if (day.exclude(transaction))
+            return;
+        if (source.textOf("object") == "charge" && source.textOf("status") == "pending")
+            return session.noteUndecided(std::nullopt);
+        if (source.textOf("object") == "dispute")
+            disputes.push_back(providers::translateStripeDispute(source));
+        batch.rows.push_back(balanceRow(transaction));
     };
     auto rest = visitList(session, kTransactions + day.filter(), slice.page, kPagesPerStep, add);
     if (!rest)
         return rest;
     std::ranges::reverse(batch.rows); // Stripe lists the newest first
-    const auto imported = session.import(batch);
-    return imported ? rest : imported.error();
+    auto done = session.import(batch);
+    for (auto dispute = disputes.begin(); done && dispute != disputes.end(); ++dispute)
+        done = session.reportDispute(*dispute);
+    if (done && slice.isToday && rest->empty())
+        done = fetchOpenDisputes(session);
+    return done ? rest : done.error();
 }
 
 } // namespace tekil::fetch

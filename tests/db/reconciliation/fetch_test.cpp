@@ -19,6 +19,8 @@ class FetchStepTest : public QObject {
     Objects m_transactions, m_payouts, m_payoutLines; // Stripe's, one on each page
     std::vector<std::string> m_pages; // iyzico's, of the start date
     std::vector<std::string> m_requests;
+    int m_pagesAge = 0; // in days
+    std::string m_dispute; // du_1
 
     std::string sql(const std::string& text) const { return m_books->sql(text); }
     std::string change(const std::string& fields) const
@@ -66,10 +68,12 @@ class FetchStepTest : public QObject {
     {
         m_requests.push_back(request.path);
         const std::string last = request.path.substr(request.path.rfind('=') + 1);
+        if (request.path == "/v1/disputes/du_1")
+            return m_dispute.empty() ? fetch::unexpectedResponse("HTTP 404") : parseJson(m_dispute);
         if (request.path == "/v1/disputes/du_2")
             return parseJson(R"({"id":"du_2","object":"dispute","currency":"eur","payment_intent":"pi_2"})");
         if (request.path.starts_with("/v2/")) {
-            const bool isListed = request.path.find(fetch::dateOf(m_today)) != std::string::npos;
+            const bool isListed = request.path.find(fetch::dateOf(m_today - m_pagesAge)) != std::string::npos;
             return parseJson(R"({"status":"success","totalPageCount":)" + std::to_string(isListed ? m_pages.size() : 0)
                              + R"(,"transactions":[)" + (isListed ? m_pages.at(std::stoul(last) - 1) : "") + "]}");
         }
@@ -99,6 +103,28 @@ class FetchStepTest : public QObject {
         m_books->apply();
         return steps;
     }
+    // A Completed payment of 5.00 with the reference pi_1.
+    std::string addPayment() const
+    {
+        const Wanted wanted{.key = "card", .invoice = "card", .amountMinor = 500};
+        m_books->claim({wanted});
+        sql("update tekil.idempotency_record r set account_id = null, payment_method = '{\"token\":\"t\"}', "
+            "provider_id = v.provider_id from tekil.provider v where v.name = 'psp' and r.idempotency_key = 'card'");
+        m_books->accept({wanted});
+        m_books->openAttempt(wanted.id);
+        m_books->finish({.id = wanted.id, .proof = "captured", .reference = "pi_1"});
+        return sql("insert into tekil.prepared_charge (provider_id, reference, operation_id) select provider_id, "
+                   "'pi_1', operation_id from tekil.payment where invoice_id = 'card' returning operation_id");
+    }
+    // The number of days that a pass reads before its overlap.
+    std::ptrdiff_t earlierDaysFetched()
+    {
+        m_requests.clear();
+        fetchNow();
+        return std::ranges::count_if(m_requests, [this](const std::string& path) {
+            return path.substr(path.find("Date=") + 5, 10) < fetch::dateOf(m_today - 2);
+        });
+    }
     std::string lines() const
     {
         return sql("select coalesce(string_agg(concat_ws(' ', kind, amount_minor, currency, fee_minor), ', ' order by "
@@ -117,6 +143,8 @@ private Q_SLOTS:
     {
         m_books = std::make_unique<SettlementBooks>();
         m_transactions = m_payouts = m_payoutLines = m_pages = m_requests = {};
+        m_pagesAge = 0;
+        m_dispute.clear();
     }
     void cleanup()
     {
@@ -235,6 +263,82 @@ private Q_SLOTS:
         QCOMPARE(sql("select string_agg(provider_ref || ' ' || (other_refs ->> 'dispute'), ', ' order by line_id) "
                      "from tekil.settlement_line"),
                  "pi_1 du_1, pi_2 du_2"s);
+    }
+
+    void aConvertedPartialCaptureHasItsCapturedAmount()
+    {
+        addProvider("stripe");
+        const std::string charge
+            = R"({"id":"ch_1","object":"charge","status":"succeeded","amount":5000,)"
+              R"("amount_captured":3000,"amount_refunded":2000,"currency":"usd"},"exchange_rate":0.912345)";
+        m_transactions = {transaction("txn_1", "charge", 2'737, 0, charge)};
+        fetchNow();
+        QCOMPARE(lines(), "sale 3000 USD 0"s);
+        m_transactions = {transaction("txn_2", "charge", 4'562, 0, charge)}; // its rest is reversed separately
+        fetchNow();
+        QCOMPARE(lines(), "sale 3000 USD 0, sale 5000 USD 0"s);
+    }
+
+    void aFetchFollowsADisputeWithoutEvents()
+    {
+        addProvider("stripe");
+        addPayment();
+        const std::string dispute
+            = R"({"id":"du_1","object":"dispute","amount":500,"currency":"try","payment_intent":"pi_1",)"
+              R"("balance_transactions":[{"id":"txn_1","amount":-500,"fee":0,"currency":"try"}],)"
+              R"("evidence_details":{"due_by":2000000000},"status":)";
+        const auto fetched = [this] {
+            fetchNow();
+            sql("select count(tekil.apply_dispute_event(event_id, gen_random_uuid())) from tekil.provider_event");
+            return sql("select string_agg(concat_ws(' ', status, taken_minor, extract(year from evidence_due_at)), '') "
+                       "from tekil.dispute")
+                   + ", events " + m_books->count("provider_event");
+        };
+        m_transactions = {transaction("txn_1", "dispute", -500, 0, dispute + R"("needs_response"})", "try"),
+                          transaction("txn_2", "dispute", -700, 0, R"("du_2")")}; // another system's
+        QCOMPARE(fetched(), "open 500 2033, events 1"s);
+        QCOMPARE(fetched(), "open 500 2033, events 1"s); // the failed retrieval stops nothing
+        m_transactions.clear();
+        m_dispute = dispute + R"("lost"})";
+        QCOMPARE(fetched(), "lost 500 2033, events 2"s);
+    }
+
+    void aPendingStripeChargeIsFetchedOnceItSucceeds()
+    {
+        addProvider("stripe", 5);
+        const std::string charge = R"({"id":"py_1","object":"charge","currency":"eur","status":)";
+        m_transactions = {transaction("txn_1", "charge", 500, 0, charge + R"("pending"})", "eur", 5)};
+        fetchNow();
+        QCOMPARE(lines() + alarms(), ""s);
+        m_transactions = {transaction("txn_1", "charge", 500, 0, charge + R"("succeeded"})", "eur", 5)};
+        fetchNow();
+        QCOMPARE(lines(), "sale 500 EUR 0"s);
+    }
+
+    void aDayIsFetchedUntilItsFraudReviewEnds()
+    {
+        addProvider("iyzico", 7);
+        m_pagesAge = 6;
+        m_pages = {iyzicoRow("1", R"("transactionType":"PAYMENT","transactionStatus":0)")};
+        fetchNow();
+        QCOMPARE(earlierDaysFetched(), 1);
+        m_pages = {iyzicoRow("1", R"("transactionType":"PAYMENT","transactionStatus":2)")};
+        fetchNow();
+        QCOMPARE(lines(), "sale 3000 TRY"s);
+        QCOMPARE(earlierDaysFetched(), 0);
+    }
+
+    void aDayIsFetchedWhileItsHoldIsUnsettled()
+    {
+        addProvider("iyzico", 6);
+        m_pagesAge = 6;
+        const std::string id = addPayment();
+        m_pages = {iyzicoRow("1", R"("paymentPhase":"PRE_AUTH","conversationId":)" + quoteJson(id))};
+        fetchNow();
+        QCOMPARE(earlierDaysFetched(), 1);
+        m_books->importLines({{"pi_1", id, 500}}, {.provider = "psp"});
+        fetchNow();
+        QCOMPARE(earlierDaysFetched(), 0);
     }
 
     void unknownStripeRowsAreRejectedAndBlockNothing()
@@ -368,6 +472,21 @@ private Q_SLOTS:
         m_books->import(csv, {.provider = "psp"});
         fetchNow();
         QCOMPARE(fees() + " " + sql("select sum(amount_minor) from tekil.payout"), "50 5950"s);
+    }
+
+    void fractionalItemsMatchAcrossSteps()
+    {
+        addProvider("iyzico");
+        const std::string row
+            = R"({"transactionDate":"2026-03-05 10:00:00","transactionType":"PAYMENT","paymentId":"pi_1",)"
+              R"("paidPrice":0.23809524,"iyzicoFee":0.01190476,"merchantPayoutAmount":0.22619048,"conversationId":)"
+              + quoteJson(addPayment());
+        for (int item = 0; item <= fetch::kPagesPerStep; ++item)
+            m_pages.push_back(row + R"(,"paymentTxId":)" + std::to_string(item) + "}");
+        fetchNow();
+        fetchNow();
+        QCOMPARE(m_books->count("settlement_file") + " " + m_books->count("settlement_match") + m_books->cases(),
+                 "2 21"s);
     }
 
     void aSecondEqualIyzicoRefundIsAnotherLine()
