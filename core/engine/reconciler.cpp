@@ -13,6 +13,8 @@ Result<jobs::NextRun> applySettlementEffects(db::Connection& connection, Uuid in
     constexpr std::chrono::milliseconds kPause{20}; // between batches, to leave room for payments
     if (const auto matched = connection.run(sql::settlement::matchLateAliases); !matched)
         spdlog::warn("settlement lines could not be matched by their aliases: {}", matched.error().detail);
+    if (const auto queued = connection.run(sql::disputes::retryEarly); !queued)
+        spdlog::warn("early dispute events could not be queued again: {}", queued.error().detail);
     if (const auto followed = connection.run(sql::disputes::followWaiting, db::Params().add(instance)); !followed)
         spdlog::warn("waiting disputes could not be applied: {}", followed.error().detail);
     const auto discarded = reconciliation::discardAbandonedImport(connection);

@@ -1,4 +1,4 @@
--- needs: disputes/read_dispute_report disputes/add_dispute_report people/uuid_of bookings/reported_money
+-- needs: disputes/disputed_charges disputes/payment_of_charge disputes/read_dispute_report disputes/add_dispute_report people/uuid_of bookings/reported_money
 -- Applies a stored event about a dispute, and ends it in the same transaction. One that fits no payment, or has an unreadable
 -- amount, opens a case. It runs as the owner, so a report can come only from a stored event.
 create or replace function tekil.apply_dispute_event(event_id bigint, instance uuid) returns void
@@ -11,6 +11,7 @@ declare
     event tekil.provider_event;
     body jsonb;
     charges text[];
+    named uuid;
     paid tekil.payment;
     report tekil.dispute_report;
     outcome text := 'dispute';
@@ -20,25 +21,25 @@ begin
         return;
     end if;
     body := replace(event.body, '\u0000', '')::jsonb;
-    charges := array[body ->> 'providerReference', body #>> '{otherReferences,0}'];
-    select * into paid from tekil.payment p
-     where p.provider_id = event.provider_id and p.operation_id = coalesce(
+    charges := tekil.disputed_charges(event.body);
+    named := coalesce(
            (select x.operation_id from tekil.payment x
              where x.operation_id in (tekil.uuid_of(body ->> 'operationId'), tekil.uuid_of(body ->> 'originalOperationId')) limit 1),
-           (select c.operation_id from tekil.prepared_charge c where c.provider_id = event.provider_id and c.reference = any (charges) limit 1),
-           (select a.operation_id from tekil.charge_alias a
-             where a.provider_id = event.provider_id and (a.alias = any (charges) or a.reference = any (charges)) limit 1),
+           tekil.payment_of_charge(event.provider_id, charges),
            (select min(x.operation_id::text)::uuid from tekil.payment x
-             where x.provider_id = event.provider_id and x.provider_reference = any (charges) having count(*) = 1))
-       for no key update;
+             where x.provider_id = event.provider_id and x.provider_reference = any (charges) having count(*) = 1));
+    select * into paid from tekil.payment p where p.provider_id = event.provider_id and p.operation_id = named for no key update;
     report := tekil.read_dispute_report(paid, body);
     if paid.operation_id is not null and report.status is not null then
         report.source := 'event';
         report.reported_by := 'engine ' || instance;
         perform tekil.add_dispute_report(report, instance);
+        update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp()
+         where c.kind = 'unexpected_dispute' and c.state = 'open' and c.facts -> 'eventId' = to_jsonb(event_id);
     else
-        outcome := 'unexpected_dispute';
-        perform tekil.open_subject_cases(array[outcome], array[paid.operation_id],
+        -- Only an event of an unknown charge is tried again.
+        outcome := case when named is null then 'unexpected_dispute' else 'invalid_dispute' end;
+        perform tekil.open_subject_cases('{unexpected_dispute}', array[paid.operation_id],
             array[md5(concat_ws(' ', 'dispute', event.provider_id, coalesce(report.reference, charges[1], body ->> 'operationId')))::uuid],
             null, array[left(body ->> 'status', 40)],
             array[jsonb_strip_nulls(jsonb_build_object('eventId', event_id, 'providerId', event.provider_id,
