@@ -20,10 +20,19 @@ constexpr std::size_t kTrailerBytes = 4096;          // all trailers together
 constexpr std::size_t kFrameBytesPerBodyByte = 8;    // chunks of one byte cost five; extensions cost what they like
 constexpr int kMaxSizeDigits = 8;
 
+// A provider's event may be larger than other requests: Stripe's have up to 150,000 characters of dispute evidence.
+std::size_t bodyLimitOf(const Request& request, const ReaderLimits& limits)
+{
+    constexpr std::size_t kEventFactor = 16;
+    const std::string_view path = std::string_view(request.target).substr(0, request.target.find('?'));
+    const bool isEvent = path.ends_with("/events") && path.find("/providers/") != std::string_view::npos;
+    return isEvent ? kEventFactor * limits.bodyBytes : limits.bodyBytes;
+}
+
 // Parses a whole head straight into a Request.
 class HeadParser final : public beast::http::basic_parser<true> {
 public:
-    HeadParser(Request& request, std::size_t lines) : m_request(request), m_lines(lines) {}
+    HeadParser(Request& request, const ReaderLimits& limits) : m_request(request), m_limits(limits) {}
     int httpVersion() const { return m_version; }
 
 private:
@@ -34,11 +43,12 @@ private:
         m_version = version;
         m_request.method.assign(method.data(), method.size());
         m_request.target.assign(target.data(), target.size());
+        body_limit(bodyLimitOf(m_request, m_limits));
     }
     void on_response_impl(int, View, int, beast::error_code&) override {}
     void on_field_impl(beast::http::field, View name, View value, beast::error_code& ec) override
     {
-        if (m_request.headers.size() >= m_lines)
+        if (m_request.headers.size() >= m_limits.headerLines)
             ec = beast::http::error::header_limit;
         else
             m_request.headers.add(std::string(name.data(), name.size()), std::string(value.data(), value.size()));
@@ -51,11 +61,11 @@ private:
     void on_finish_impl(beast::error_code&) override {}
 
     Request& m_request;
-    const std::size_t m_lines;
+    const ReaderLimits& m_limits;
     int m_version = 11;
 };
 
-Refusal refusalOf(const beast::error_code& ec, const ReaderLimits& limits)
+Refusal refusalOf(const beast::error_code& ec, const Request& request, const ReaderLimits& limits)
 {
     using beast::http::error;
     if (ec == error::header_limit)
@@ -63,7 +73,7 @@ Refusal refusalOf(const beast::error_code& ec, const ReaderLimits& limits)
                 "A request may have at most " + std::to_string(limits.headerLines) + " header lines."};
     if (ec == error::body_limit)
         return {ProblemType::PayloadTooLarge,
-                "The body may have at most " + std::to_string(limits.bodyBytes) + " bytes."};
+                "The body may have at most " + std::to_string(bodyLimitOf(request, limits)) + " bytes."};
     if (ec == error::bad_content_length || ec == error::multiple_content_length || ec == error::bad_transfer_encoding)
         return {ProblemType::RequestInvalid,
                 "Content-Length and Transfer-Encoding contradict each other or themselves: send one of them, once."};
@@ -201,14 +211,13 @@ void RequestReader::readHead(std::string_view& bytes)
 
 RequestReader::State RequestReader::parseHead(std::string_view head)
 {
-    HeadParser parser(m_request, m_limits.headerLines);
+    HeadParser parser(m_request, m_limits);
     // Its own limit is kept out of the way: the size was looked at, and it would count differently.
     parser.header_limit(static_cast<std::uint32_t>(head.size() + 1));
-    parser.body_limit(m_limits.bodyBytes);
     beast::error_code ec;
     parser.put(boost::asio::buffer(head.data(), head.size()), ec);
     if (ec && ec != beast::http::error::need_more) {
-        m_refusal = refusalOf(ec, m_limits);
+        m_refusal = refusalOf(ec, m_request, m_limits);
         return m_state = State::Refused;
     }
     if (!parser.is_header_done())
@@ -220,7 +229,7 @@ RequestReader::State RequestReader::parseHead(std::string_view head)
     m_left = length ? static_cast<std::size_t>(*length) : 0; // within the body's limit
     if (checkHead() == State::Refused)
         return m_state;
-    m_request.body.reserve(m_left);
+    m_request.body.reserve(std::min(m_left, m_limits.bodyBytes));
     return m_state = m_chunked || m_left > 0 ? State::HeadDone : State::Done;
 }
 
@@ -311,9 +320,8 @@ void RequestReader::startChunk()
         refuse(ProblemType::RequestInvalid, "The chunked body is not well-formed: a chunk's size cannot be read.");
         return;
     }
-    if (m_left > m_limits.bodyBytes - m_request.body.size()) {
-        refuse(ProblemType::PayloadTooLarge,
-               "The body may have at most " + std::to_string(m_limits.bodyBytes) + " bytes.");
+    if (const std::size_t limit = bodyLimitOf(m_request, m_limits); m_left > limit - m_request.body.size()) {
+        refuse(ProblemType::PayloadTooLarge, "The body may have at most " + std::to_string(limit) + " bytes.");
         return;
     }
     m_chunk = m_left == 0 ? Chunk::Trailers : Chunk::Data;

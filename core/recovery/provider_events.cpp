@@ -18,6 +18,7 @@ using providers::Report;
 using providers::SignatureCheck;
 
 constexpr int kRefusal = 401;
+constexpr std::size_t kLargestStored = 65'536; // a translated event is far smaller than it came
 
 // "/cells/{cell}" is for the load balancer. At the wrong cell, the signature or the payment's id finds nothing.
 std::string_view withoutCell(std::string_view path)
@@ -208,6 +209,12 @@ Result<void> ProviderEvents::keep(const Result<std::string>& object, const Deliv
         return object.error();
     if (object->empty()) {
         delivery.responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", false).take()));
+        return {};
+    }
+    if (object->size() > kLargestStored) {
+        delivery.responder.answer(
+            http::problem(http::ProblemType::PayloadTooLarge,
+                          "The body may have at most " + std::to_string(kLargestStored) + " bytes."));
         return {};
     }
     const auto json = parseJson(*object);

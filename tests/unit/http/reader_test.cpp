@@ -165,6 +165,11 @@ void ReaderTest::limitsAreExact()
     QCOMPARE(typeOf(start + "A: b\r\nC: d\r\nE: f\r\n\r\n"), 431);
     QCOMPARE(typeOf(start + "Content-Length: 10\r\n\r\n0123456789"), 200);
     QCOMPARE(typeOf(start + "Content-Length: 11\r\n\r\n"), 413);
+    const std::string event = "POST /providers/p/events?a HTTP/1.1\r\nHost: h\r\n";
+    QCOMPARE(typeOf(event + "Content-Length: 160\r\n\r\n" + std::string(160, 'x')), 200);
+    QCOMPARE(typeOf(event + "Content-Length: 161\r\n\r\n"), 413);
+    QCOMPARE(typeOf(event + "Transfer-Encoding: chunked\r\n\r\na0\r\n" + std::string(160, 'x') + "\r\n0\r\n\r\n"), 200);
+    QCOMPARE(typeOf(event + "Transfer-Encoding: chunked\r\n\r\na1\r\n"), 413);
     const std::string chunked = start + "Transfer-Encoding: chunked\r\n\r\n";
     QCOMPARE(typeOf(chunked + "5\r\n01234\r\n5\r\n01234\r\n0\r\n\r\n"), 200);
     QCOMPARE(typeOf(chunked + "5\r\n01234\r\n6\r\n"), 413);
