@@ -1,4 +1,4 @@
--- needs: evidence/provider_evidence evidence/indirect_evidence
+-- needs: evidence/provider_evidence evidence/indirect_evidence evidence/refund_retries
 -- Everything that bears on the outcome of a payment, refund or withdrawal, as a JSON array. `supports` says whether an item suggests
 -- that the provider took, held or paid the money (happened) or not (not_happened), and is null for context.
 create or replace function tekil.outcome_evidence(id uuid) returns jsonb
@@ -29,6 +29,8 @@ begin
                   left join tekil.settlement_file f on f.file_id = (e.item ->> 'fileId')::bigint
                 union all
                 select 2, e.place, e.item from tekil.indirect_evidence(subject) with ordinality e (item, place)
+                union all
+                select 3, e.place, e.item from tekil.refund_retries(subject) with ordinality e (item, place)
                 union all
                 (select 3, row_number() over (order by o.created_at desc),
                         jsonb_build_object('source', 'other_payment', 'status', coalesce(o.stage, o.status), 'currency', o.currency,

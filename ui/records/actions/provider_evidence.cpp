@@ -64,6 +64,11 @@ QString evidenceSentence(const QJsonObject& item)
         return Text::tr("%1, line %2, lists this charge as voided.").arg(file, line);
     if (source == u"absent_from_file"_s)
         return Text::tr("%1 covers its time and does not list it.").arg(file);
+    if (source == u"refund_retry"_s)
+        return (item[u"hasFailed"].toBool()
+                    ? Text::tr("On %1, the provider reported that it retried a refund of this payment and failed.")
+                    : Text::tr("On %1, the provider reported that it retried a refund of this payment and succeeded."))
+            .arg(formatter().date(item[u"createdUs"].toInteger()));
     if (source == u"case"_s)
         return cases::caseWords(item[u"caseKind"_s].toString()).sentence;
     if (source == u"other_payment"_s)
