@@ -100,6 +100,14 @@ Result<AdminOptions> withKindDefaults(AdminOptions options)
     return options;
 }
 
+std::string nextStepOf(const AdminOptions& provider)
+{
+    if (provider.providerKind != "iyzico")
+        return {};
+    return "\nnext, ask iyzico's support to enable webhook signatures; until then, /providers/" + provider.name
+           + "/events refuses its events";
+}
+
 Result<void> setFurtherSettings(db::Connection& owner, const TargetOptions& target, const AdminOptions& options)
 {
     if (options.access.isEmpty() && options.features.empty() && options.paymentMethods.empty()
@@ -260,21 +268,22 @@ int addProvider(const TargetOptions& target, const AdminOptions& given, bool jso
             return usage(std::string(time.name) + ": " + read.error().detail);
         time.target = *read;
     }
-    return audited(
-        target, "provider.add", "provider " + options.name, json, [&](db::Connection& connection) -> Result<Done> {
-            const auto registered = providers::registerKinds(connection);
-            const auto id = registered ? providers::addProvider(connection, provider) : registered.error();
-            if (!id)
-                return id.error();
-            if (const auto set = setFurtherSettings(connection, target, options); !set)
-                return set.error();
-            JsonWriter facts;
-            facts.number("providerId", *id).member("url", options.url);
-            facts.member("capability", options.capability).member("timeout", options.timeout);
-            facts.member("keyWindow", options.keyWindow).member("inquiryGrace", options.inquiryGrace);
-            facts.boolean("notFoundFinal", options.notFoundFinal).member("kind", options.providerKind);
-            return Done{JsonWriter().number("providerId", *id).take(), "added provider " + options.name, facts.take()};
-        });
+    return audited(target, "provider.add", "provider " + options.name, json,
+                   [&](db::Connection& connection) -> Result<Done> {
+                       const auto registered = providers::registerKinds(connection);
+                       const auto id = registered ? providers::addProvider(connection, provider) : registered.error();
+                       if (!id)
+                           return id.error();
+                       if (const auto set = setFurtherSettings(connection, target, options); !set)
+                           return set.error();
+                       JsonWriter facts;
+                       facts.number("providerId", *id).member("url", options.url);
+                       facts.member("capability", options.capability).member("timeout", options.timeout);
+                       facts.member("keyWindow", options.keyWindow).member("inquiryGrace", options.inquiryGrace);
+                       facts.boolean("notFoundFinal", options.notFoundFinal).member("kind", options.providerKind);
+                       return Done{JsonWriter().number("providerId", *id).take(),
+                                   "added provider " + options.name + nextStepOf(options), facts.take()};
+                   });
 }
 
 int addMerchant(const TargetOptions& target, const AdminOptions& options, bool json)

@@ -73,6 +73,11 @@ void ProviderFields::showFieldsOfKind()
                                                     : kind.needsSecret ? QString()
                                                                        : tr("Leave empty for none.")));
     }
+    if (choice)
+        m_form->setHint(u"providerKind"_s,
+                        name == u"iyzico"_s
+                            ? tr("Ask iyzico's support to enable webhook signatures. Unsigned events are refused.")
+                            : QString());
     if (isNew && m_form->has(u"url"_s)) {
         m_form->setOptional(u"url"_s, !kind.defaultUrl.isEmpty());
         m_form->setHint(u"url"_s, kind.defaultUrl.isEmpty() ? setupField(u"url"_s).hint

@@ -49,6 +49,11 @@ private Q_SLOTS:
         QCOMPARE(m_lab->sql(stored), version);
     }
 
+    void addingIyzicoNamesTheStepThatEventsNeed()
+    {
+        QVERIFY(add("turkey", "iyzico").find("enable webhook signatures") != std::string::npos);
+    }
+
     void aFallbackIsListedUntilItIsRemoved()
     {
         QVERIFY(set("merchant", "shop", "--fallback-provider", "iyzico"));
