@@ -9317,6 +9317,14 @@
         <source>This line may belong to %1, which has the same amount and is %2. If so, do not post it.</source>
         <translation>Bu satır aynı tutardaki %1 işlemine ait olabilir (durumu: %2). Öyleyse deftere işlemeyin.</translation>
     </message>
+    <message>
+        <source>On %1, the provider reported that it retried a refund of this payment and failed.</source>
+        <translation>Sağlayıcı %1 tarihinde bu ödemenin bir iadesini yeniden denediğini ve denemenin başarısız olduğunu bildirdi.</translation>
+    </message>
+    <message>
+        <source>On %1, the provider reported that it retried a refund of this payment and succeeded.</source>
+        <translation>Sağlayıcı %1 tarihinde bu ödemenin bir iadesini yeniden denediğini ve denemenin başarılı olduğunu bildirdi.</translation>
+    </message>
 </context>
 <context>
     <name>ProviderFields</name>
@@ -9363,6 +9371,10 @@
     <message>
         <source>Secrets cannot be stored until an engine is started with --secrets-key-file.</source>
         <translation>Bir motor --secrets-key-file ile başlatılana kadar gizli anahtarlar saklanamaz.</translation>
+    </message>
+    <message>
+        <source>Ask iyzico&apos;s support to enable webhook signatures. Unsigned events are refused.</source>
+        <translation>iyzico destek ekibinden webhook imzasını etkinleştirmesini isteyin. İmzasız olaylar reddedilir.</translation>
     </message>
 </context>
 <context>
