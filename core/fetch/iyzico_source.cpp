@@ -1,6 +1,7 @@
 #include "core/fetch/iyzico_source.h"
 
 #include "core/base/money.h"
+#include "core/providers/iyzico/iyzico_flow.h"
 
 #include <set>
 
@@ -88,11 +89,9 @@ std::string transactionRow(const JsonValue& row, const std::string& type)
 // Like the SDK, it sends and signs an empty object.
 http::OutRequest pageRequest(const std::string& date, std::int64_t page)
 {
-    return {.method = "GET",
-            .path = "/v2/reporting/payment/transactions?locale=en&transactionDate=" + date
-                    + "&page=" + std::to_string(page),
-            .headers = {{"Content-Type", "application/json"}},
-            .body = "{}"};
+    return providers::iyzico::jsonRequest(
+        "GET", "/v2/reporting/payment/transactions?locale=en&transactionDate=" + date + "&page=" + std::to_string(page),
+        "{}");
 }
 
 } // namespace

@@ -60,7 +60,9 @@ std::string categoryOf(const JsonValue& transaction)
     if (status != "available" && status != "pending")
         return "status " + status + ": " + category;
     const JsonValue& source = transaction.at("source");
-    if (category == "charge" && source.isObject() && source.textOf("status") != "succeeded")
+    // A direct debit that failed keeps its transaction, and a charge_failure takes that back.
+    const bool isFailedDebit = source.textOf("id").starts_with("py_") && source.textOf("status") == "failed";
+    if (category == "charge" && source.isObject() && !isFailedDebit && source.textOf("status") != "succeeded")
         return "status " + std::string(source.textOf("status")) + ": " + category;
     return category;
 }

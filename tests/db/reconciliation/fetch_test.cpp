@@ -341,6 +341,16 @@ private Q_SLOTS:
         QCOMPARE(earlierDaysFetched(), 0);
     }
 
+    void aFailedDirectDebitIsASaleAndItsVoid()
+    {
+        addProvider("stripe");
+        const std::string debit = R"({"id":"py_1","object":"charge","status":"failed","currency":"eur"})";
+        m_transactions = {transaction("txn_1", "charge", 500, 0, debit),
+                          transaction("txn_2", "charge_failure", -500, 0, debit)};
+        fetchNow();
+        QCOMPARE(sql("select string_agg(kind, ' ' order by kind) from tekil.settlement_line") + alarms(), "sale void"s);
+    }
+
     void unknownStripeRowsAreRejectedAndBlockNothing()
     {
         addProvider("stripe");

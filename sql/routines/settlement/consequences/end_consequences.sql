@@ -18,7 +18,9 @@ begin
       from unnest(told) t where c.consequence_id = t.consequence_id;
     -- A line that says the contrary of how its payment ended settles nothing.
     perform tekil.reverse_matches(
-        array(select t.line_id from unnest(told) t where t.verdict in ('late_capture', 'refund_contradicted')),
+        array(select t.line_id from unnest(told) t where t.verdict in ('late_capture', 'refund_contradicted')
+                 or t.verdict = 'settled' and t.refund_id is null -- a sale that the provider has voided
+                    and (select p.status from tekil.payment p where p.operation_id = t.payment_id) = 'Failed'),
         'engine ' || instance, 'its payment or refund has failed');
     perform tekil.reverse_matches(
         array(select t.line_id from unnest(told) t where t.verdict = 'amount_mismatch'),
