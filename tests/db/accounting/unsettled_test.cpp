@@ -135,6 +135,28 @@ private Q_SLOTS:
         QCOMPARE(shop.withdraw(4'700), "Completed");
     }
 
+    void norCanATopUpOrAConvertedSaleThatItPaysOut()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.beOwnShop();
+        shop.set("merchant", shop.name, R"("settledOnly":true)");
+        shop.sell("a", 10'000, R"(,"creditAccountId":)" + shop.wallet);
+        QCOMPARE(shop.withdraw(1, shop.wallet), "Failed");
+        shop.report({{"charge", 10'000, 300, "pi_a"}});
+        QCOMPARE(shop.withdraw(1, shop.wallet), "Failed");
+        shop.report({{"payout", -9'700, 0, "po_550013"}});
+        QCOMPARE(shop.withdraw(1, shop.wallet), "Failed");
+
+        const std::string id = std::to_string(shop.id);
+        const std::string dollars = "select amount_minor from tekil.settled_money(" + id
+                                    + ", 'USD', array[tekil.collection_account(" + id + ", 'USD')], true)";
+        shop.sell("b", 10'000, {}, "USD");
+        QCOMPARE(shop.books.sql(dollars), "0");
+        shop.report({{"charge", 400'000, 12'000, "pi_b", 0, "100.00,usd"}});
+        QCOMPARE(shop.books.sql(dollars) + shop.withdraw(10'001) + shop.withdraw(1, shop.wallet), "0FailedFailed");
+    }
+
     void aReserveIsSharedBySales()
     {
         Treasury tekil;
