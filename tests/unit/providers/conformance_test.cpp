@@ -34,7 +34,7 @@ Subject subjectOf(OperationKind kind)
                     .reference = "ref1",
                     .invoiceId = "A \"1\" & 2",
                     .paymentId = *Uuid::fromText(kPayment),
-                    .paymentReference = "pi_1",
+                    .paymentReference = "1001",
                     .destination = "ba_1"};
     subject.method.add("token", "tok&amount=1\r\n");
     subject.method.add("customer", "cus_1");
@@ -90,7 +90,8 @@ class AdapterConformanceTest : public QObject {
     {
         Subject subject = subjectOf(operationKindFromName(row[u"kind"_s].toString().toStdString()).value());
         subject.reference = row[u"reference"_s].toString(u"ref1"_s).toStdString();
-        subject.paymentReference = row[u"paymentReference"_s].toString(u"pi_1"_s).toStdString();
+        subject.paymentReference
+            = row[u"paymentReference"_s].toString(m_samples[u"paymentReference"_s].toString(u"pi_1"_s)).toStdString();
         subject.isOverdue = row[u"overdue"_s].toBool();
         if (row[u"inquiry"_s].toBool())
             return classifyInquiry(*m_adapter, response, subject, secret());
@@ -166,7 +167,7 @@ private Q_SLOTS:
             const QJsonObject row = rows[name].toObject();
             const QJsonArray response = row[u"response"_s].toArray();
             QByteArray foreign = QJsonDocument(response).toJson();
-            for (const char* ours : {"$ID", "$PAYMENT", "pi_1"})
+            for (const char* ours : {"$ID", "$PAYMENT", "pi_1", "1001"})
                 foreign.replace(ours, "019cbdae-17be-7d51-84cb-d30304861d09");
             const Proof ofAnother = staged(row, responseOf(QJsonDocument::fromJson(foreign).array())).charge.proof;
             QVERIFY2(ofAnother == Proof::Unknown || ofAnother == Proof::Refused, qPrintable(name));
