@@ -238,7 +238,7 @@ private Q_SLOTS:
         click(dialog->actButton());
         QVERIFY(dialog->form()->problemAt(u"givenApiSecret"_s).contains(u"--secrets-key-file"_s));
         fill(dialog, {{u"providerKind"_s, u"iyzico"_s}});
-        QVERIFY(textsUnder(dialog).contains(u"webhook signatures"_s));
+        QVERIFY(dialog->findChild<QWidget*>(u"providerKind"_s)->accessibleDescription().contains(u"signatures"_s));
         click(dialog->cancelButton());
 
         const SecretsKey key = *SecretsKey::fromText(std::string(32, 'k'));
