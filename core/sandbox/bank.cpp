@@ -110,6 +110,8 @@ bool Bank::Impl::isAuthorized(const Request& request)
 {
     const std::lock_guard lock(mutex);
     const std::string* given = request.headers.find("Authorization");
+    if (given && given->ends_with(kWrongSecret))
+        return false;
     return rules.secret.empty() || (given && *given == "Bearer " + rules.secret);
 }
 

@@ -190,9 +190,13 @@ BankEntry* BankBooks::ofPayment(const std::string& operationId) const
     return known == m_payments.end() ? nullptr : known->second;
 }
 
-// One operation can have several pages, if it was sent under several keys.
+// One operation can have several pages or intents, if it was sent twice. A Stripe refund has its intent's key.
 BankEntry* BankBooks::targetOf(const BankOperation& operation) const
 {
+    const auto intent = operation.idempotencyKey.starts_with("pi_") ? m_byKey.find(operation.idempotencyKey)
+                                                                    : m_byKey.end();
+    if (intent != m_byKey.end() && isPayment(intent->second->operation.kind))
+        return intent->second;
     return operation.page.token.empty() ? ofPayment(operation.originalOperationId) : ofPage(operation.page.token);
 }
 

@@ -68,6 +68,9 @@ struct BankRule {
     std::int64_t bookedMinor(const BankOperation& operation) const;
 };
 
+// Rejected even by a script that accepts any secret.
+inline constexpr std::string_view kWrongSecret = "wrong:secret";
+
 struct BankScript {
     std::uint64_t seed = 1;
     bool idempotent = true;

@@ -323,7 +323,7 @@ Response report(const BankBooks& books, const Request& request)
 Routed dispatch(const BankCore& bank, const Request& request)
 {
     const auto body = parseJson(request.body);
-    if (!isSigned(request, bank.rules.secret))
+    if (!isSigned(request, bank.rules.secret) || isSigned(request, std::string(kWrongSecret)))
         return failure("1000", {});
     if (!body)
         return failure("11", {});

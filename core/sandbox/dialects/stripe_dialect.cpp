@@ -152,7 +152,8 @@ StripeDialect::Routed StripeDialect::dispatch(const Request& request)
 {
     const std::string* key = request.headers.find("Authorization");
     const std::string& secret = m_bank.rules.secret;
-    if (!key || !key->starts_with("Bearer ") || (!secret.empty() && *key != "Bearer " + secret))
+    if (!key || !key->starts_with("Bearer ") || key->ends_with(kWrongSecret)
+        || (!secret.empty() && *key != "Bearer " + secret))
         return error(401, "invalid_request_error", "invalid_api_key");
     const std::string& path = request.path;
     const bool isPost = request.method == "POST";
