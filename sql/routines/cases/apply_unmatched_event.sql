@@ -1,6 +1,6 @@
--- needs: clearing/lines/may_be_ours cases/open_subject_cases bookings/reported_money people/uuid_of operations/finish_operations
+-- needs: certification/is_certification clearing/lines/may_be_ours cases/open_subject_cases bookings/reported_money people/uuid_of operations/finish_operations
 -- Applies a signed event whose operation id is none of Tekil's: a capture, a refund or a paid withdrawal opens a case, unless its
--- reference is known. Returns the case's kind, 'known', or null for an event that moves no money.
+-- reference is known. Returns the case's kind, 'known', 'certification', or null for an event that moves no money.
 create or replace function tekil.apply_unmatched_event(event_id bigint, instance uuid) returns text
     language plpgsql
     set search_path = pg_catalog
@@ -39,6 +39,9 @@ begin
           where refund.completed_at is not null or is_other
              or reference <> (select p.provider_reference from tekil.payment p where p.operation_id = refund.operation_id);
         return 'known';
+    end if;
+    if paid.operation_id is null and tekil.is_certification(event.provider_id, id::text, body ->> 'originalOperationId', reference) then
+        return 'certification';
     end if;
     if kind is null then
         -- A panel refund that fails before it is booked as a refund.

@@ -12,7 +12,7 @@ declare
         select p.leg from tekil.posted_leg p
          where p.line_id = any (line_ids) and p.part in ('other_traffic', 'conversion', 'account_line', 'account_fee', 'returned_fee', 'moved_fee'));
     -- Switching other traffic off leaves earlier lines where they are.
-    others constant bigint[] := case when owners.is_shared then owners.other_lines else array(
+    others constant bigint[] := case when owners.is_shared then owners.other_lines else owners.other_lines || array(
         select p.line_id from unnest(posted) p where p.part = 'other_traffic' group by p.line_id having sum(p.amount_minor) <> 0) end;
 begin
     return tekil.missing_legs(array(

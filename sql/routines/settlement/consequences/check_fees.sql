@@ -1,4 +1,4 @@
--- needs: cases/open_subject_cases settlement/consequences/agreed_fee settlement/files/file_lines settlement/staging/unsummed_lines
+-- needs: certification/is_certification cases/open_subject_cases settlement/consequences/agreed_fee settlement/files/file_lines settlement/staging/unsummed_lines
 -- Compares what a provider kept of a file's charges with what was agreed, and opens one case a currency where they differ: by more
 -- than a minor unit a line and half a percent of the commission, so that its rounding is none. A charge may be several lines; the fixed
 -- part is kept with the first instalment. What another file has told with the same commission is not told again. A held file is looked at
@@ -42,6 +42,8 @@ begin
                         and l.fee_currency = coalesce(l.settled_currency, l.currency)
                         -- Each number of instalments has a rate of its own.
                         and (select s.instalments > 1 from tekil.staged_payment s where s.payment_id = l.payment_id) is not true
+                        and (l.payment_id is not null
+                             or not tekil.is_certification(l.provider_id, l.operation_ref, l.merchant_ref, l.provider_ref, l.original_ref))
                         and not exists (
                             select from tekil.settlement_line e join tekil.settlement_file h on h.file_id = e.file_id
                              where e.payment_id = l.payment_id and e.kind = 'sale' and e.file_id < l.file_id and e.fee_minor = l.fee_minor

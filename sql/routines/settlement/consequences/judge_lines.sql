@@ -1,4 +1,4 @@
--- needs: settlement/consequences/page_verdict settlement/items/item_lines settlement/items/may_have_surcharge settlement/items/may_be_refund_part clearing/lines/may_be_ours reports/judge_line people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
+-- needs: certification/is_certification settlement/consequences/page_verdict settlement/items/item_lines settlement/items/may_have_surcharge settlement/items/may_be_refund_part clearing/lines/may_be_ours reports/judge_line people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
 -- What follows from lines of settlement files, from rows alone: shown by a preview, and done by tekil.apply_consequences.
 -- A truth is what tells one fact of a case from another; the provider's reference, as where an engine finds the same.
 create or replace function tekil.judge_lines(consequence_ids bigint[]) returns setof tekil.settlement_verdict
@@ -140,6 +140,8 @@ as $$
           then 'auth_code' end) as column_name offset 0) u
       -- A row beside an unread column, or without the authorization code that its neighbours have, may be a decline. It opens a case, and waits until something else ends the operation.
       cross join lateral (select case
+          when w.verdict in ('unexpected_charge', 'unexpected_refund') and l.payment_id is null
+               and tekil.is_certification(l.provider_id, l.operation_ref, l.merchant_ref, l.provider_ref, l.original_ref) then 'other_traffic'
           when w.verdict in ('unexpected_charge', 'unexpected_refund', 'unexpected_withdrawal', 'chargeback') and l.payment_id is null and l.kind <> 'entry'
                and l.provider_id in (select x.provider_id from tekil.provider x where x.expects_other_traffic)
               then case when tekil.may_be_ours(l.provider_id, l.amount_minor, l.currency, l.event_at, l.operation_ref, l.merchant_ref, l.provider_ref)
