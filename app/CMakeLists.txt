@@ -12,7 +12,7 @@ endfunction()
 
 tekil_program(tekil-bank bank tekil_sandbox)
 tekil_program(tekil-bench bench tekil_bench)
-tekil_program(tekild daemon tekil_core tekil_sandbox PkgConfig::TOML)
+tekil_program(tekild daemon tekil_core tekil_certify tekil_sandbox PkgConfig::TOML)
 target_precompile_headers(tekild REUSE_FROM pch_app)
 target_precompile_headers(tekil-bank REUSE_FROM pch_app)
 if(TEKIL_UI)

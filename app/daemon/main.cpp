@@ -460,6 +460,7 @@ int main(int argc, char** argv)
     addParties(*admin, options, chosen);
     addSetupCommands(*admin, {options.target, options.json, chosen});
     addStorageCommand(*admin, {options.target, options.json, chosen});
+    addCertifyCommand(*admin, {options.target, options.json, chosen});
     addCustomerCommands(*admin, {options.target, options.json, chosen});
     addNotifyCommands(*admin, {options.target, options.json, chosen}, options.run.proxy);
     settings.addFlags(*admin->get_subcommand("notify")->get_subcommand("test"), Setting::Scope::Delivery);

@@ -21,6 +21,7 @@ struct CommandContext {
 
 // `admin` must already have its subcommands account, merchant, provider and operator.
 void addSetupCommands(CLI::App& admin, const CommandContext& context);
+void addCertifyCommand(CLI::App& admin, const CommandContext& context);
 void addStorageCommand(CLI::App& admin, const CommandContext& context);
 void addCustomerCommands(CLI::App& admin, const CommandContext& context);
 void addNotifyCommands(CLI::App& admin, const CommandContext& context, const messages::Proxy& proxy);
