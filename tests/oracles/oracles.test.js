@@ -1,5 +1,6 @@
 // Runs every suite on one engine, because creating a workspace takes longer than any of them.
 import { after, before, describe } from 'node:test';
+import { certification } from './suites/certification.js';
 import { iyzicoRequests } from './suites/iyzico_requests.js';
 import { settlementFetch } from './suites/settlement_fetch.js';
 import { stripeEmulator } from './suites/stripe_emulator.js';
@@ -26,6 +27,7 @@ describe('Tekil', () => {
     'Stripe emulator': stripeEmulator,
     'iyzico requests': iyzicoRequests,
     'Settlement fetch': settlementFetch,
+    'Provider certification': certification,
     'Provider transport': transport,
   };
   for (const [name, suite] of Object.entries(suites)) describe(name, { concurrency: true }, () => suite(engine));

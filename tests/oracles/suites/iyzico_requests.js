@@ -24,9 +24,44 @@ const PAYMENT = {
   buyer: BUYER,
 };
 
+const ADDRESS = { contactName: 'Ayşe Örnek', city: 'İzmir', country: 'Türkiye', address: 'Gül Sk. 1', zipCode: '35000' };
+
+// The members of a request and of its checkout, and what they change in the package's request.
+const FORMS = {
+  'no options': [{}],
+  'manual capture': [{ capture: 'manual' }],
+  'a basket, instalments, saved cards and a shipping address': [{}, {
+    locale: 'en-GB',
+    customer: 'card-user-key',
+    instalments: [1, 3, 6],
+    shippingAddress: ADDRESS,
+    items: [
+      { id: 'SKU-1', name: 'Çay "Rize"', category: 'Gıda', price: '5.00', quantity: 2, physical: true },
+      { name: 'Kargo', price: '2.50' },
+    ],
+  }, {
+    locale: 'en',
+    cardUserKey: 'card-user-key',
+    enabledInstallments: [1, 3, 6],
+    shippingAddress: ADDRESS,
+    basketItems: [
+      { id: 'SKU-1', name: '2 x Çay "Rize"', category1: 'Gıda', itemType: 'PHYSICAL', price: '10.00' },
+      { id: '2', name: 'Kargo', category1: 'Payment', itemType: 'VIRTUAL', price: '2.50' },
+    ],
+  }],
+  'a product name and saved cards, for a hold in euros': [
+    { currency: 'EUR', capture: 'manual' },
+    { productName: 'Abonelik', customer: 'card-user-key' },
+    {
+      locale: 'en',
+      cardUserKey: 'card-user-key',
+      basketItems: [{ id: 'INV-1', name: 'Abonelik', category1: 'Payment', itemType: 'VIRTUAL', price: '12.50' }],
+    }],
+};
+
 export function essentialsOf({ method, url, body, headers }) {
   return { method, url, body, authorization: headers.authorization, contentType: headers['content-type'],
-    randomKey: headers['x-iyzi-rnd'], idempotencyKey: headers['idempotency-key'] };
+    accept: headers.accept, randomKey: headers['x-iyzi-rnd'], idempotencyKey: headers['idempotency-key'] };
 }
 
 export function iyzicoRequests(engine) {
@@ -36,6 +71,7 @@ export function iyzicoRequests(engine) {
     const provider = await engine.addProvider({ kind: 'iyzico', url: recorder.url, secret });
     return {
       merchant: await Merchant.add(engine, provider, currency),
+      recorder,
       sdk: iyzicoSdk(recorder),
       stepId: () => JSON.parse(recorder.fromTekil[1].body).conversationId, // the merchant does not see it
       compare: () => assert.deepEqual(recorder.fromTekil.map(essentialsOf), recorder.fromSdk.map(essentialsOf)),
@@ -103,17 +139,35 @@ export function iyzicoRequests(engine) {
     compare();
   });
 
-  for (const [capture, wanted] of [[undefined, 'Completed'], ['manual', 'Authorized']]) {
-    it(`opens a form that ends as ${wanted}, and retrieves it when the customer returns`, async () => {
-      const { merchant, sdk, compare } = await start({}, 'TRY');
-      const request = { ...PAYMENT, paymentMethod: undefined, capture, checkout: { returnUrl: 'https://shop.example/' } };
-      const { operationId } = await merchant.submit(request);
-      const callbackUrl = `${engine.url}/checkouts/${operationId}/return`;
-      await fetch(callbackUrl, { method: 'POST', body: new URLSearchParams({ token: TOKEN }), redirect: 'manual' });
-      assert.equal((await merchant.outcomeOf({ operationId }, wanted)).status, wanted);
-      await sdk.openForm(operationId, request, callbackUrl);
-      await sdk.retrieveForm(operationId, TOKEN);
+  // Opens a form, and returns the customer from it.
+  async function visitWithBoth(behaviour, members = {}, page = {}, sdkOptions = {}) {
+    const checkout = { returnUrl: 'https://shop.example/', ...page };
+    const request = { ...PAYMENT, paymentMethod: undefined, ...members, checkout };
+    const site = await start(behaviour, request.currency);
+    const payment = await site.merchant.submit(request);
+    const callbackUrl = `${engine.url}/checkouts/${payment.operationId}/return`;
+    await fetch(callbackUrl, { method: 'POST', body: new URLSearchParams({ token: TOKEN }), redirect: 'manual' });
+    await site.sdk.openForm(payment.operationId, request, callbackUrl, sdkOptions);
+    return { ...site, payment };
+  }
+
+  for (const [name, [members, page, sdkOptions]] of Object.entries(FORMS)) {
+    it(`opens a form with ${name}, and retrieves it when the customer returns`, async () => {
+      const { merchant, payment, sdk, compare } = await visitWithBoth({}, members, page, sdkOptions);
+      const wanted = members.capture ? 'Authorized' : 'Completed';
+      assert.equal((await merchant.outcomeOf(payment, wanted)).status, wanted);
+      await sdk.retrieveForm(payment.operationId, TOKEN);
       compare();
     });
   }
+
+  it('retrieves a failed form again to cancel it', async () => {
+    const { merchant, payment, sdk, recorder, compare } = await visitWithBoth({ formStatus: 'FAILURE' });
+    await merchant.waitFor(payment, ({ lastDeclineCode }) => lastDeclineCode);
+    assert.equal((await merchant.step(payment, 'cancel')).status, 'Canceled');
+    assert.ok(recorder.fromTekil.length >= 3);
+    // Tekil goes on watching the form.
+    while (recorder.fromSdk.length < recorder.fromTekil.length) await sdk.retrieveForm(payment.operationId, TOKEN);
+    compare();
+  });
 }

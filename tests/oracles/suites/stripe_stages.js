@@ -12,9 +12,9 @@ const MONEY = { amount: '12.50', currency: 'EUR' };
 const RETURN_URL = 'https://shop.example/back?order=1&note=a%20b';
 
 export function stripeStages(engine) {
-  async function start(behaviour) {
+  async function start(behaviour, options) {
     const recorder = await startRecorder(stripeStub(behaviour).respond);
-    const provider = await engine.addProvider({ kind: 'stripe', url: recorder.url, secret: SECRET });
+    const provider = await engine.addProvider({ kind: 'stripe', url: recorder.url, secret: SECRET, options });
     return {
       merchant: await Merchant.add(engine, provider, 'EUR'),
       sdk: stripeSdk(recorder.url),
@@ -24,8 +24,8 @@ export function stripeStages(engine) {
     };
   }
 
-  async function authorizeWithBoth(dropResponse) {
-    const site = await start({ confirmStatus: 'requires_capture', dropResponse });
+  async function authorizeWithBoth(dropResponse, replayError) {
+    const site = await start({ confirmStatus: 'requires_capture', dropResponse, replayError });
     const submitted = await site.merchant.submit({ ...MONEY, paymentMethod: CARD, capture: 'manual' });
     const payment = await site.merchant.outcomeOf(submitted, 'Authorized');
     await site.sdk.create(payment.operationId, { amount: 1250, currency: 'eur', ...CARD, manual: true });
@@ -59,6 +59,54 @@ export function stripeStages(engine) {
     await sdk.searchHolds(operationId);
     await sdk.createSession(operationId, session);
     await sdk.retrieveSession(SESSION);
+    compare();
+  });
+
+  it("sends a basket, a language, an e-mail, a cancel address, an expiry and the provider's methods", async () => {
+    const methods = ['card', 'ideal', 'sepa_debit'];
+    const { merchant, sdk, compare } = await start({}, ['--payment-methods', methods.join()]);
+    const page = { returnUrl: RETURN_URL, cancelUrl: 'https://shop.example/cart', email: 'a+b@example.com', locale: 'pt-BR' };
+    const items = [{ name: 'Çay & simit', price: '5.00', quantity: 2 }, { name: 'Delivery', price: '2.50' }];
+    const { operationId } = await merchant.submit({ ...MONEY, checkout: { ...page, items, expiresIn: 3600 } });
+    const createdMs = parseInt(operationId.replace('-', '').slice(0, 12), 16);
+    await sdk.createSession(operationId, { ...page, currency: 'eur', methods, expiresAt: Math.floor(createdMs / 1000) + 3600,
+      items: [{ name: 'Çay & simit', amount: 500, quantity: 2 }, { name: 'Delivery', amount: 250, quantity: 1 }] });
+    compare();
+  });
+
+  it("shows a product name and a returning customer's cards", async () => {
+    const { merchant, sdk, compare } = await start();
+    const page = { returnUrl: RETURN_URL, saveMethod: true, customer: CARD.customer };
+    const { operationId } = await merchant.submit({ ...MONEY, checkout: { ...page, productName: 'Tea', email: 'a@example.com' } });
+    await sdk.createSession(operationId, { ...page, amount: 1250, currency: 'eur', name: 'Tea' });
+    compare();
+  });
+
+  // An inquiry precedes each re-send.
+  async function sendUntilNewKey(key, send, inquire) {
+    await send(key);
+    for (const next of [key, `${key}-2`]) {
+      await inquire();
+      await send(next);
+    }
+  }
+
+  for (const [step, call, wanted] of [['capture', 'capture', 'Completed'], ['cancel', 'release', 'Canceled']]) {
+    it(`takes a new key to ${step} after a replayed 500`, async () => {
+      const { merchant, payment, sdk, keyOf, compare } = await authorizeWithBoth(undefined, step);
+      assert.equal((await merchant.step(payment, step)).status, wanted);
+      await sendUntilNewKey(keyOf(`/${step}`), (key) => sdk[call](key, INTENT, 1250), () => sdk.retrieve(INTENT));
+      compare();
+    });
+  }
+
+  it('takes a new key for a session after a replayed 500', async () => {
+    const { merchant, sdk, compare } = await start({ replayError: 'createSession' });
+    const submitted = await merchant.submit({ ...MONEY, checkout: { returnUrl: RETURN_URL } });
+    const { operationId } = await merchant.outcomeOf(submitted, 'AwaitingCustomer');
+    const session = { amount: 1250, currency: 'eur', name: 'INV-1', returnUrl: RETURN_URL };
+    await sendUntilNewKey(operationId, (key) => sdk.createSession(operationId, { ...session, key }),
+      () => sdk.searchHolds(operationId));
     compare();
   });
 

@@ -1,5 +1,7 @@
 // The calls that Tekil makes, written for the official package. Its request models drop unknown members and
 // decide the members' order and the prices' format.
+import assert from 'node:assert/strict';
+import { isIP } from 'node:net';
 import Iyzipay from 'iyzipay';
 import utils from 'iyzipay/lib/utils.js';
 
@@ -24,10 +26,16 @@ function orderOf(operationId, { invoiceId, amount, currency, buyer }, buyerId) {
 }
 
 /** Each call takes its random key from Tekil's request at the same position, so the signatures can be compared. */
-export function iyzicoSdk(recorder) {
-  const iyzipay = new Iyzipay({ uri: recorder.url, ...KEYS });
+export function iyzicoSdk(recorder, keys = KEYS) {
+  const iyzipay = new Iyzipay({ uri: recorder.url, ...keys });
+  const next = () => recorder.fromTekil[recorder.fromSdk.length];
+  const engineAddress = () => {
+    const { ip } = JSON.parse(next().body);
+    assert.ok(isIP(ip), `not an address: ${ip}`);
+    return ip;
+  };
   const call = (resource, method, conversationId, request) => new Promise((resolve, reject) => {
-    utils.generateRandomString = () => recorder.fromTekil[recorder.fromSdk.length].headers['x-iyzi-rnd'];
+    utils.generateRandomString = () => next().headers['x-iyzi-rnd'];
     resource[method]({ locale: Iyzipay.LOCALE.EN, conversationId, ...request },
       (error) => (error ? reject(error) : resolve()));
   });
@@ -38,18 +46,24 @@ export function iyzicoSdk(recorder) {
         installment: 1,
         paymentCard: { cardUserKey: payment.paymentMethod.customer, cardToken: payment.paymentMethod.token },
       }),
-    openForm: (operationId, payment, callbackUrl) =>
-      call(payment.capture ? iyzipay.checkoutFormInitializePreAuth : iyzipay.checkoutFormInitialize, 'create', operationId,
-        { ...orderOf(operationId, payment, operationId), callbackUrl, forceThreeDS: 1, enabledInstallments: [1] }),
+    openForm: (operationId, payment, callbackUrl, options = {}) => {
+      const order = orderOf(operationId, payment, operationId);
+      const resource = payment.capture ? iyzipay.checkoutFormInitializePreAuth : iyzipay.checkoutFormInitialize;
+      return call(resource, 'create', operationId, { ...order, locale: Iyzipay.LOCALE.TR, callbackUrl, forceThreeDS: 1,
+        shippingAddress: order.billingAddress, enabledInstallments: [1], ...options });
+    },
+    storeCard: (id, email, card) => call(iyzipay.card, 'create', id, { email, card }),
+    deleteCard: (id, card) => call(iyzipay.card, 'delete', id, card),
     retrieveForm: (operationId, token) => call(iyzipay.checkoutForm, 'retrieve', operationId, { token }),
     capture: (captureId, paymentId, paidPrice, currency) =>
-      call(iyzipay.paymentPostAuth, 'create', captureId, { paymentId, paidPrice, currency }),
+      call(iyzipay.paymentPostAuth, 'create', captureId, { paymentId, paidPrice, currency, ip: engineAddress() }),
     retrieveHold: (captureId, paymentId) => call(iyzipay.payment, 'retrieve', captureId, { paymentId }),
-    cancel: (cancellationId, paymentId) => call(iyzipay.cancel, 'create', cancellationId, { paymentId }),
+    cancel: (cancellationId, paymentId) =>
+      call(iyzipay.cancel, 'create', cancellationId, { paymentId, ip: engineAddress() }),
     retrieve: (operationId, paymentId) =>
       call(iyzipay.payment, 'retrieve', operationId, { paymentId, paymentConversationId: operationId }),
     refund: (refundId, paymentId, price, currency) =>
-      call(iyzipay.refundV2, 'create', refundId, { paymentId, price, currency }),
+      call(iyzipay.refundV2, 'create', refundId, { paymentId, price, currency, ip: engineAddress() }),
     report: (refundId, operationId) =>
       call(iyzipay.reportingTransactionDetails, 'retrieve', refundId, { paymentConversationId: operationId }),
     transactions: (transactionDate, page) =>

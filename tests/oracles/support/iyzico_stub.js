@@ -26,7 +26,7 @@ function signatureOf(path, result) {
 }
 
 /** `dropResponse` is the path whose response is lost. `fraudStatus` 0 holds the payment until the first inquiry. */
-export function iyzicoStub({ dropResponse, fraudStatus = 1 } = {}) {
+export function iyzicoStub({ dropResponse, fraudStatus = 1, formStatus = 'SUCCESS' } = {}) {
   const payment = { paymentId: PAYMENT_ID };
   const refunds = [];
   const cancels = [];
@@ -47,7 +47,7 @@ export function iyzicoStub({ dropResponse, fraudStatus = 1 } = {}) {
     },
     [`${FORMS}/initialize/auth/ecom`]: openForm('AUTH'),
     [`${FORMS}/initialize/preauth/ecom`]: openForm('PRE_AUTH'),
-    [`${FORMS}/auth/ecom/detail`]: () => ({ ...payment, token: TOKEN, paymentStatus: 'SUCCESS' }),
+    [`${FORMS}/auth/ecom/detail`]: () => ({ ...payment, token: TOKEN, paymentStatus: formStatus }),
     '/payment/detail': () => ({ ...payment, paymentStatus: 'SUCCESS', fraudStatus: 1 }),
     '/v2/payment/refund': ({ conversationId, price, currency }) => {
       refunds.push({

@@ -31,13 +31,17 @@ export class Merchant {
   }
 
   /** Waits for the final state of a payment, refund or withdrawal, or for the status `wanted`, and returns it. */
-  async outcomeOf({ operationId, refundId, withdrawalId }, wanted = 'Completed') {
+  outcomeOf(object, wanted = 'Completed') {
+    return this.waitFor(object, ({ status }) => [wanted, 'Completed', 'Failed', 'Canceled'].includes(status));
+  }
+
+  async waitFor({ operationId, refundId, withdrawalId }, isReached) {
     const path = withdrawalId ? `/withdrawals/${withdrawalId}`
       : `/payments/${operationId}${refundId ? `/refunds/${refundId}` : ''}`;
     for (const deadline = Date.now() + PATIENCE_MS; ; await sleep(100)) {
       const state = await this.call('GET', path);
-      if ([wanted, 'Completed', 'Failed', 'Canceled'].includes(state.status)) return state;
-      assert.ok(Date.now() < deadline, `no final state: ${JSON.stringify(state)}`);
+      if (isReached(state)) return state;
+      assert.ok(Date.now() < deadline, `it stays at ${JSON.stringify(state)}`);
     }
   }
 

@@ -9,7 +9,7 @@ export const DROP = Symbol('drop');
 
 const isFromSdk = (headers) => 'x-stripe-client-user-agent' in headers || 'x-iyzi-client-version' in headers;
 
-/** `respond` gets each of Tekil's requests, and returns `{ status, body }` or DROP. */
+/** `respond` gets each of Tekil's requests, and returns `{ status, headers, body }` or DROP. */
 export async function startRecorder(respond, tls) {
   const fromTekil = [];
   const fromSdk = [];
@@ -25,7 +25,7 @@ export async function startRecorder(respond, tls) {
       socket.destroy();
       return;
     }
-    outgoing.writeHead(response.status ?? 200, { 'Content-Type': 'application/json' });
+    outgoing.writeHead(response.status ?? 200, { 'Content-Type': 'application/json', ...response.headers });
     outgoing.end(JSON.stringify(response.body));
   });
   const port = await listen(server);

@@ -22,36 +22,48 @@ export function stripeSdk(url) {
       },
       { idempotencyKey: `${operationId}-create` }),
     confirm: (operationId, intent) => paymentIntents.confirm(
-      intent, { off_session: true, error_on_requires_action: true }, { idempotencyKey: operationId }),
+      intent, { off_session: true }, { idempotencyKey: operationId }),
     retrieve: (intent) => paymentIntents.retrieve(intent),
     search: (operationId) => paymentIntents.search({ query: `metadata['operation_id']:'${operationId}'` }),
     cancel: (intent) => paymentIntents.cancel(intent, { cancellation_reason: 'abandoned' }),
     authorize: (operationId, intent) => paymentIntents.confirm(intent,
-      { off_session: true, error_on_requires_action: true, expand: ['latest_charge'] }, { idempotencyKey: operationId }),
+      { off_session: true, expand: ['latest_charge'] }, { idempotencyKey: operationId }),
     retrieveHold: (intent) => paymentIntents.retrieve(intent, { expand: ['latest_charge'] }),
     searchHolds: (operationId) =>
       paymentIntents.search({ query: `metadata['operation_id']:'${operationId}'`, expand: ['data.latest_charge'] }),
     capture: (idempotencyKey, intent, amount) =>
       paymentIntents.capture(intent, { amount_to_capture: amount }, { idempotencyKey }),
     release: (idempotencyKey, intent) => paymentIntents.cancel(intent, {}, { idempotencyKey }),
-    createSession: (operationId, { amount, currency, name, returnUrl, manual = false, saveMethod = false }) =>
+    createSession: (operationId, { amount, currency, name, returnUrl, manual = false, saveMethod = false,
+      items = [{ name, amount, quantity: 1 }], cancelUrl = returnUrl, methods = ['card'], key = operationId,
+      locale = undefined, email = undefined, customer = undefined, expiresAt = undefined }) =>
       checkout.sessions.create(
         {
           mode: 'payment',
-          line_items: [{ quantity: 1, price_data: { currency, unit_amount: amount, product_data: { name } } }],
+          line_items: items.map(/** @returns {Stripe.Checkout.SessionCreateParams.LineItem} */ (item) => ({
+            quantity: item.quantity,
+            price_data: { currency, unit_amount: item.amount, product_data: { name: item.name } },
+          })),
           success_url: returnUrl,
-          cancel_url: returnUrl,
+          cancel_url: cancelUrl,
           client_reference_id: operationId,
-          allowed_payment_method_types: ['card'],
+          allowed_payment_method_types: methods,
+          managed_payments: { enabled: false },
           metadata: { operation_id: operationId },
           payment_intent_data: {
             metadata: { operation_id: operationId },
             capture_method: manual ? 'manual' : undefined,
             setup_future_usage: saveMethod ? 'off_session' : undefined,
           },
-          customer_creation: saveMethod ? 'always' : undefined,
+          customer_creation: saveMethod && !customer ? 'always' : undefined,
+          customer,
+          customer_email: email,
+          saved_payment_method_options:
+            customer ? { allow_redisplay_filters: ['always', 'limited', 'unspecified'] } : undefined,
+          expires_at: expiresAt,
+          locale,
         },
-        { idempotencyKey: operationId }),
+        { idempotencyKey: key }),
     retrieveSession: (session) => checkout.sessions.retrieve(session, { expand: ['payment_intent.latest_charge'] }),
     expireSession: (idempotencyKey, session) => checkout.sessions.expire(session, {}, { idempotencyKey }),
     refund: (refundId, intent, amount) => refunds.create(

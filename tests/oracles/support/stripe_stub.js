@@ -26,7 +26,13 @@ const CALLS = {
 
 const MISSING = { status: 404, body: { error: { type: 'invalid_request_error', code: 'resource_missing' } } };
 
-/** The options name the call whose request or response is lost, and the status that a call reports. */
+const totalOf = (form) => [...form].filter(([name]) => name.endsWith('[quantity]')).reduce((sum, [name, quantity]) =>
+  sum + quantity * form.get(name.replace('[quantity]', '[price_data][unit_amount]')), 0);
+
+/**
+ * The options name the call whose request or response is lost, the call whose first key replays a 500, and the status
+ * that a call reports.
+ */
 export function stripeStub(options = {}) {
   const { dropRequest, dropResponse, confirmStatus = 'succeeded', refundStatus = 'succeeded' } = options;
   const intent = { id: INTENT, object: 'payment_intent' };
@@ -50,7 +56,7 @@ export function stripeStub(options = {}) {
     createSession: (form) => Object.assign(session, {
       metadata: membersOf(form).metadata,
       currency: form.get('line_items[0][price_data][currency]'),
-      amount_total: Number(form.get('line_items[0][price_data][unit_amount]')),
+      amount_total: totalOf(form),
     }),
     retrieveSession: () => ({
       ...session,
@@ -65,10 +71,16 @@ export function stripeStub(options = {}) {
     listPayouts: () => ({ object: 'list', has_more: false, data: [payout] }),
     retrievePayout: () => ({ ...payout, status: 'paid' }),
   };
-  const respond = ({ method, path, body }) => {
+  let spentKey;
+  const respond = ({ method, path, headers, body }) => {
     const call = CALLS[`${method} ${path}`];
     if (!call) return MISSING;
     if (call === dropRequest) return DROP;
+    if (call === options.replayError && [undefined, headers['idempotency-key']].includes(spentKey)) {
+      const replayed = spentKey ? { 'Idempotent-Replayed': 'true' } : {};
+      spentKey = headers['idempotency-key'];
+      return { status: 500, headers: replayed, body: { error: { type: 'api_error' } } };
+    }
     const result = handlers[call](new URLSearchParams(body));
     if (call !== dropResponse && call !== dropFirstResponse) return { body: result };
     dropFirstResponse = undefined;
