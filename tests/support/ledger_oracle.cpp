@@ -282,8 +282,14 @@ void Bookkeeper::judgePayments()
             if (const auto suspense = suspenseOfClosed.find(credited);
                 suspense != suspenseOfClosed.end() && !posted.contains({credited, payment.captured, payment.currency}))
                 credited = suspense->second;
-            const decltype(m_entriesOf)::mapped_type wanted{{payment.account, -payment.captured, payment.currency},
-                                                            {credited, payment.captured, payment.currency}};
+            // A page's surcharge for instalments has two entries of its own.
+            const bool hasSurcharge = !payment.stage.empty() && !m_resolved[id] && payment.captured > payment.amount;
+            const std::int64_t price = hasSurcharge ? payment.amount : payment.captured;
+            decltype(m_entriesOf)::mapped_type wanted{{payment.account, -price, payment.currency},
+                                                      {credited, price, payment.currency}};
+            if (hasSurcharge)
+                wanted.insert({{payment.account, price - payment.captured, payment.currency},
+                               {credited, payment.captured - price, payment.currency}});
             expect(m_resolved[id] ? std::includes(posted.begin(), posted.end(), wanted.begin(), wanted.end())
                                   : posted == wanted && (payment.captured == payment.amount || !payment.stage.empty()),
                    name + " has not the two entries of its charge");

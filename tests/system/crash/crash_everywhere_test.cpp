@@ -36,18 +36,24 @@ constexpr auto kPatience = 120s; // for one scenario's end, on a machine that do
 struct Behaviour {
     const char* name;
     const char* amount; // by which the bank knows what to do
+    std::string_view provider = {}, kinds = {}; // if set, only these have it
 };
-constexpr std::array<Behaviour, 11> kBehaviours{{{"answered", "11.00"},
-                                                 {"dropped", "12.00"},
-                                                 {"slow", "13.00"},
-                                                 {"declined", "14.00"},
-                                                 {"5xx", "15.00"},
-                                                 {"reset", "16.00"},
-                                                 {"throttled", "19.00"},
-                                                 {"throttled, refused", "20.00"},
-                                                 {"reset, throttled", "21.00"},
-                                                 {"stuck", "18.00"},
-                                                 {"held", "17.00"}}};
+constexpr std::array<Behaviour, 15> kBehaviours{
+    {{"answered", "11.00"},
+     {"dropped", "12.00"},
+     {"slow", "13.00"},
+     {"declined", "14.00"},
+     {"5xx", "15.00"},
+     {"reset", "16.00"},
+     {"throttled", "19.00"},
+     {"throttled, refused", "20.00"},
+     {"reset, throttled", "21.00"},
+     {"stuck", "18.00"},
+     {"held", "17.00"},
+     {"replayed 500", "22.00", "stripe", "checkout capture cancellation"},
+     {"executed, replayed 500", "23.00", "stripe", "checkout capture cancellation"},
+     {"canceled in the panel", "24.00", "iyzico", "capture cancellation"},
+     {"failed form", "25.00", "iyzico", "cancellation"}}};
 constexpr std::size_t kStuck = 9; // only for Stripe, where it leads to a cancellation
 constexpr const char* kRules = R"(
     {"when":{"amount":"12.00","attempt":1},"do":"drop"},
@@ -60,9 +66,12 @@ constexpr const char* kRules = R"(
     {"when":{"amount":"20.00","attempt":2},"do":"error","status":400,"errorCode":"3005"},
     {"when":{"amount":"21.00","attempt":1},"do":"close"},
     {"when":{"amount":"21.00","attempt":2},"do":"error","status":429,"errorCode":"lock_timeout"},
+    {"when":{"amount":"22.00","attempt":1},"do":"error","status":500},
+    {"when":{"amount":"23.00","attempt":1},"do":"error","status":500,"book":true},
     {"when":{"amount":"18.00"},"do":"error","status":500},
     {"when":{"amount":"17.00","attempt":1},"do":"capture","hold":"after"})";
 constexpr std::size_t kNeverAnswered = 10; // the hold is not released
+constexpr std::size_t kReplayed = 11, kCanceledInPanel = 13, kFailedForm = 14;
 
 // A cancellation has its authorization's amount, so it gets the same rules for amounts that are 100 higher.
 std::string allRules()
@@ -83,11 +92,11 @@ struct Kind {
     int done = 201;
 };
 constexpr const char* kManual = R"("capture":"manual")";
+constexpr const char* kPage = "\"checkout\":{\"returnUrl\":\"https://shop.example\"}";
 constexpr Kind kCharge{"charge", nullptr, "operationId", "/charges"};
 constexpr std::array kOtherKinds{Kind{"refund", "/refunds", "refundId", "/refunds"},
                                  Kind{"authorization", nullptr, "operationId", "/authorizations", kManual},
-                                 Kind{"checkout", nullptr, "operationId", "/checkouts",
-                                      "\"checkout\":{\"returnUrl\":\"https://shop.example\"}", 202},
+                                 Kind{"checkout", nullptr, "operationId", "/checkouts", kPage, 202},
                                  Kind{"capture", "/capture", nullptr, "/captures", kManual},
                                  Kind{"cancellation", "/cancel", nullptr, "/cancellations", kManual},
                                  Kind{"withdrawal", nullptr, "withdrawalId", "/withdrawals"}};
@@ -134,6 +143,9 @@ std::vector<Scenario> ofEveryKind(const std::vector<Scenario>& charges)
             if (kind.name == "checkout" && providerClass(scenario.provider).name == "iyzico"sv
                 && kBehaviours[scenario.behaviour].name == "declined"sv)
                 continue; // a new form has no card to decline
+            if (kind.name == "cancellation" && scenario.behaviour >= kCanceledInPanel
+                && (scenario.second == "attempt.after:crash" || scenario.second == "send.after:crash"))
+                continue; // a takeover inquires first, which ends it without a send
             const bool isWithdrawal = kind.name == "withdrawal";
             if (isWithdrawal && providerClass(scenario.provider).hasAdapter)
                 continue;
@@ -141,6 +153,10 @@ std::vector<Scenario> ofEveryKind(const std::vector<Scenario>& charges)
                                                                  : kind.name != "checkout" || !isPrepared)
                 all.push_back(scenario);
         }
+    std::erase_if(all, [](const Scenario& scenario) {
+        const std::string_view kinds = kBehaviours[scenario.behaviour].kinds;
+        return !kinds.empty() && kinds.find(scenario.kind.name) == std::string_view::npos;
+    });
     return all;
 }
 
@@ -148,8 +164,9 @@ template <class Use>
 void forEachPair(Use use)
 {
     for (std::size_t provider = 0; provider < kAllClasses; ++provider)
-        for (std::size_t behaviour = 0; behaviour < kStuck; ++behaviour)
-            use(provider, behaviour);
+        for (std::size_t behaviour = 0; behaviour < kBehaviours.size(); ++behaviour)
+            if (behaviour < kStuck || kBehaviours[behaviour].provider == providerClass(provider).name)
+                use(provider, behaviour);
 }
 
 // The engine that the client asked is killed; another one, running already, goes on.
@@ -197,6 +214,10 @@ std::vector<Scenario> secondLife()
                 all.push_back({provider, behaviour, "send.after:crash", place});
     });
     all.push_back({kStripeClass, kStuck, "send.after:crash", "cancel.after:crash"});
+// The first re-send gets the replayed 500, and the second has the new key.
+    for (const char* place :
+         {"answer.received:crash", "attempt.before:crash:2", "attempt.after:crash:2", "send.after:crash:2"})
+        all.push_back({kStripeClass, kReplayed, "send.after:crash", place});
     return all;
 }
 
@@ -312,11 +333,13 @@ public:
 
 private:
     std::string payFirst(const Engine* shop);
+    std::string actAtTheBank(const Reply& paid) const;
     std::string firstEngine();
     std::string secondEngine() const;
     std::string goOn(std::uint16_t port);
     std::string retry(std::uint16_t port);
     std::string judge(std::uint16_t port) const;
+    std::string judgeOwnBehaviour() const;
     bool isSettled() const;
     Reply post(std::uint16_t port) const
     {
@@ -336,7 +359,7 @@ private:
     std::unique_ptr<Engine> m_first;
     std::future<Reply> m_asked;
     Reply m_firstReply, m_lastReply;
-    std::string m_operation;
+    std::string m_operation, m_payment;
 };
 
 bool Run::waitFor(const std::string& query) const
@@ -358,16 +381,36 @@ std::string Run::payFirst(const Engine* shop)
     // Another scenario may have paused the provider for a moment.
     const bool cancels = m_scenario.kind.name == "cancellation";
     const std::string amount = kBehaviours[m_scenario.behaviour].amount, key = freshKey();
-    const std::string body = paymentFor(m_provider, cancels ? "1" + amount : "100.00", m_scenario.kind.paymentMembers);
+    const char* members = m_scenario.behaviour == kFailedForm ? kPage : m_scenario.kind.paymentMembers;
+    const std::string body = paymentFor(m_provider, cancels ? "1" + amount : "100.00", members);
     Reply paid;
     if (!eventually([&] {
             paid = Site::post((own ? own.get() : shop)->port(), m_scenario.provider, body, key);
-            return paid.status == 201;
+            return paid.status == 201 || paid.member("status") == "AwaitingCustomer";
         }))
         return "the payment did not complete: " + paid.body;
-    m_path += "/" + paid.member("operationId") + m_scenario.kind.pathBelowPayment;
+    m_payment = paid.member("operationId");
+    m_path += "/" + m_payment + m_scenario.kind.pathBelowPayment;
     m_body = cancels ? "{}" : R"({"amount":")" + amount + "\"}";
-    return {};
+    return actAtTheBank(paid);
+}
+
+// What staff or the customer did before the operation.
+std::string Run::actAtTheBank(const Reply& paid) const
+{
+    const std::uint16_t bank = m_banks.portOf(m_provider);
+    if (m_scenario.behaviour == kCanceledInPanel)
+        return exchange(bank, "POST", "/panel/cancel/" + m_payment, {}).status == 200 ? ""
+                                                                                      : "the panel has no such hold";
+    if (m_scenario.behaviour != kFailedForm)
+        return {};
+    exchange(bank, "POST", "/pay/" + paid.member("providerReference"), {}, "action=fail");
+    m_site.sql("select tekil.prompt_inquiry('" + m_payment + "')");
+    const auto inquirer = m_scenario.second.empty() ? nullptr : m_site.start("recovery"); // otherwise a survivor runs
+    return waitFor("select last_decline_code is not null from tekil.staged_payment where payment_id = '" + m_payment
+                   + "'")
+               ? ""
+               : "the failed attempt is not noticed";
 }
 
 std::string Run::firstEngine()
@@ -464,6 +507,8 @@ bool Run::isSettled() const
         return false;
     if (m_scenario.kind.name == "checkout") // its page is found or created again, or else it fails
         return false;
+    if (m_scenario.behaviour >= kCanceledInPanel && m_scenario.kind.name == "cancellation") // an inquiry decides it
+        return false;
     if (now.reevaluations > 0) // a late response may still prove that nothing was charged
         return false;
     if (!m_provider.canInquiry || now.inquiries == 0)
@@ -536,7 +581,21 @@ std::string Run::judge(std::uint16_t port) const
         return "it is not replayed: " + again.head + again.body;
     if (!ended && again.status != 409)
         return "an Unknown one is answered " + again.head;
-    return {};
+    return judgeOwnBehaviour();
+}
+
+std::string Run::judgeOwnBehaviour() const
+{
+    if (m_scenario.behaviour < kReplayed)
+        return {};
+    const std::string status = outcomeOf(m_site, m_key).status;
+    if (m_scenario.behaviour < kCanceledInPanel)
+        return status == "Completed" ? "" : "it is " + status + " after a replayed 500";
+    if (m_scenario.kind.name == "capture" && status != "Failed") // Unknown if its refusal was lost
+        return status == "Unknown" ? "" : "a canceled hold was captured";
+    return waitFor("select stage = 'Canceled' from tekil.payment where operation_id = '" + m_payment + "'")
+               ? ""
+               : "its payment does not become Canceled";
 }
 
 std::string Run::play(const Engine* survivor, const Engine* shop)
@@ -585,7 +644,9 @@ private Q_SLOTS:
     {
         m_front.reset();
         m_banks.reset();
-        QVERIFY2(m_played > 0 || !qEnvironmentVariableIsSet("TEKIL_CRASH_ONLY"), "TEKIL_CRASH_ONLY matches nothing");
+        const bool isForPages = qgetenv("TEKIL_CRASH_ONLY").startsWith("^page"); // see page_results_test.cpp
+        QVERIFY2(m_played > 0 || isForPages || !qEnvironmentVariableIsSet("TEKIL_CRASH_ONLY"),
+                 "TEKIL_CRASH_ONLY matches nothing");
     }
 
     void noEffectIsDoubledWhereAnEngineIsKilled() { play(firstLife(), m_front.get()); }
@@ -616,7 +677,9 @@ QStringList CrashEverywhereTest::doubled() const
     std::set<std::string> seen;
     for (const std::string& id : executed(*m_banks)) {
         const std::string name = m_names.contains(id) ? m_names.at(id) : "";
-        if (!seen.insert(id).second && !name.starts_with("checkout / iyzico")) // a lost form is created again
+        // A page whose address nobody got is created again.
+        if (!seen.insert(id).second && !name.starts_with("checkout / iyzico")
+            && !name.starts_with("checkout / stripe / executed, replayed 500"))
             wrong << QString::fromStdString("executed twice: " + id).append(u' ').append(QString::fromStdString(name));
     }
     return wrong;
