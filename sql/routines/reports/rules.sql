@@ -20,7 +20,7 @@ staged            pending  not_found            executed      other_amount     o
 Processing        apply    apply                apply         amount_mismatch  apply             apply                 unexpected_refund
 Unknown           apply    apply                apply         amount_mismatch  apply             apply                 unexpected_refund
 Pending           repeat   report_contradicted  apply         amount_mismatch  apply             apply                 unexpected_refund
-AwaitingCustomer  repeat   stale                apply         amount_mismatch  apply             apply                 unexpected_refund
+AwaitingCustomer  apply    stale                apply         amount_mismatch  apply             apply                 unexpected_refund
 Authorized        stale    stale                apply         amount_mismatch  apply             apply                 unexpected_refund
 Capturing         stale    stale                step          amount_mismatch  step              capture_contradicted  unexpected_refund
 Canceling         stale    stale                apply         amount_mismatch  apply             apply                 unexpected_refund

@@ -1,6 +1,6 @@
 -- needs: reports/report_row stages/move_of payments/announce_payment
--- Takes from a report what the customer has done on a page: a failed attempt (detail lastDeclineCode), or a payment that takes time
--- (pendingReason). The payment is Unknown while that is pending. The caller holds the payment.
+-- Records a failed attempt on a page (detail lastDeclineCode), after which a pending payment awaits its customer again. A page that has
+-- ended is watched for as long as a payment on it is pending. The caller holds the payment.
 create or replace function tekil.follow_page(judged tekil.report_row, detail jsonb, moment timestamptz) returns setof tekil.stage_move
     language plpgsql
     set search_path = pg_catalog
@@ -11,11 +11,7 @@ begin
     if judged.state = 'Failed' then -- it may yet become a late charge
         update tekil.staged_payment s set inquiry_at = least(s.inquiry_at, moment + interval '1 hour')
          where s.payment_id = id and judged.report = 'pending' and moment < s.page_expires_at + interval '30 days';
-    elsif judged.state <> 'AwaitingCustomer' then
-        return;
-    elsif judged.report = 'pending' then
-        return next tekil.move_of(id, 'pending', doubt => 'pending');
-    elsif detail ? 'lastDeclineCode' then
+    elsif judged.state = 'AwaitingCustomer' and detail ? 'lastDeclineCode' then
         update tekil.staged_payment s set last_decline_code = detail ->> 'lastDeclineCode'
          where s.payment_id = id and s.last_decline_code is distinct from detail ->> 'lastDeclineCode';
         if judged.report <> 'awaiting' then

@@ -1,7 +1,8 @@
 -- needs: operations/finish_row stages/move_of stages/provider_deadline
 -- The moves of staged payments for the reports that tekil.report_rule applies: the response to the first step, or a later event or
 -- inquiry. The caller holds the payments.
--- details, by arrival: until, redirectUrl, method (encrypted), instalments, surchargeMinor, and chargedMinor where that differs from the amount.
+-- details, by arrival: until, redirectUrl, method (encrypted), pendingReason, instalments, surchargeMinor,
+-- and chargedMinor where that differs from the amount.
 create or replace function tekil.follow_provider(reports tekil.finish_row[], details text[], instance uuid, moment timestamptz)
     returns setof tekil.stage_move
     language plpgsql
@@ -46,6 +47,8 @@ begin
             result.redirect_url := paid.detail ->> 'redirectUrl';
         elsif paid.doubt = 'amount_mismatch' then
             null; -- money was taken, so only operators end it
+        elsif paid.detail ? 'pendingReason' and paid.outcome = 'unknown' then
+            result.doubt := 'pending';
         elsif paid.outcome in ('lapsed', 'declined') then
             result.reaches := case when paid.canceler is not null or paid.reached = 'Authorized' then 'Canceled' else 'Failed' end;
             result.decline_code := case when (result.reaches, paid.outcome) = ('Failed', 'declined') then coalesce(paid.code, 'declined') end;
