@@ -4631,6 +4631,10 @@
         <source>A dispute about it is open, and has not been decided.</source>
         <translation>Bu ödemeyle ilgili açık bir itiraz var; henüz karar verilmedi.</translation>
     </message>
+    <message>
+        <source>The charge includes a surcharge of %1 for instalments.</source>
+        <translation>Bu tutara %1 vade farkı dahildir.</translation>
+    </message>
 </context>
 <context>
     <name>DayExport</name>
@@ -5782,6 +5786,57 @@
     <message>
         <source>No viewer is available: save the file</source>
         <translation>Görüntüleyici yok: dosyayı kaydedin</translation>
+    </message>
+</context>
+<context>
+    <name>ExplanationFacts</name>
+    <message>
+        <source>a direct debit</source>
+        <translation>hesaptan tahsilat</translation>
+    </message>
+    <message>
+        <source>the customer&apos;s bank transfer</source>
+        <translation>müşterinin havalesi</translation>
+    </message>
+    <message>
+        <source>approval of the customer&apos;s loan</source>
+        <translation>müşterinin kredi onayı</translation>
+    </message>
+    <message>
+        <source>a fraud review</source>
+        <translation>sahtecilik incelemesi</translation>
+    </message>
+    <message>
+        <source>the customer</source>
+        <translation>müşteri</translation>
+    </message>
+    <message>
+        <source>funds in the provider account</source>
+        <translation>sağlayıcı hesabında bakiye</translation>
+    </message>
+    <message>
+        <source>Waiting for</source>
+        <translation>Beklenen</translation>
+    </message>
+    <message>
+        <source>Overdue after</source>
+        <translation>Gecikme sınırı</translation>
+    </message>
+    <message>
+        <source>Last decline</source>
+        <translation>Son ret</translation>
+    </message>
+    <message>
+        <source>Error code</source>
+        <translation>Hata kodu</translation>
+    </message>
+    <message>
+        <source>Error message</source>
+        <translation>Hata mesajı</translation>
+    </message>
+    <message>
+        <source>Provider request</source>
+        <translation>Sağlayıcı isteği</translation>
     </message>
 </context>
 <context>
@@ -8935,6 +8990,22 @@
     <message>
         <source>First outcome</source>
         <translation>İlk sonuç</translation>
+    </message>
+    <message>
+        <source>The provider repeated its server error</source>
+        <translation>Sağlayıcı sunucu hatasını yineledi</translation>
+    </message>
+    <message>
+        <source>The customer may still be paying</source>
+        <translation>Müşteri hâlâ ödüyor olabilir</translation>
+    </message>
+    <message>
+        <source>Surcharge</source>
+        <translation>Vade farkı</translation>
+    </message>
+    <message>
+        <source>Instalments</source>
+        <translation>Taksit sayısı</translation>
     </message>
 </context>
 <context>
@@ -14443,10 +14514,6 @@
         <translation>İade edilecek tutar kalmadı.</translation>
     </message>
     <message>
-        <source>This provider cannot cancel an open checkout page. It expires by itself.</source>
-        <translation>Bu sağlayıcı açık bir ödeme sayfasını iptal edemez. Sayfanın süresi kendiliğinden dolar.</translation>
-    </message>
-    <message>
         <source>Inquire now</source>
         <translation>Sorgula</translation>
     </message>
@@ -14505,6 +14572,10 @@
     <message>
         <source>No browser is available, so the link was copied.</source>
         <translation>Tarayıcı olmadığı için bağlantı kopyalandı.</translation>
+    </message>
+    <message>
+        <source>This provider&apos;s page can be canceled only after a failed attempt. It expires by itself.</source>
+        <translation>Bu sağlayıcının sayfası yalnızca başarısız bir denemeden sonra iptal edilebilir. Süresi kendiliğinden dolar.</translation>
     </message>
 </context>
 <context>

@@ -109,8 +109,7 @@ private Q_SLOTS:
         QVERIFY2(pending.contains(u"Waiting for\na fraud review"_s) && pending.contains(u"10051"_s),
                  qPrintable(pending));
         report("captured", "null", R"({"instalments":3,"surchargeMinor":450})");
-        m_window.reset();
-        m_window = m_console->signInAt(u"payments"_s, u"operations1"_s);
+        QTRY_COMPARE(inspect(page)->record()->status(), Shape::Completed);
         const QString paid = textsUnder(inspect(page));
         QVERIFY2(paid.contains(u"Surcharge\n4.50 TRY\nCharged\n104.50 TRY"_s) && paid.contains(u"Instalments\n3"_s),
                  qPrintable(paid));
