@@ -607,6 +607,14 @@ CREATE TABLE cell (
     CONSTRAINT cell_one_row_check CHECK (one_row)
 );
 
+CREATE TABLE certification_reference (
+    provider_id bigint NOT NULL,
+    reference text NOT NULL,
+    created_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+    CONSTRAINT certification_reference_pkey PRIMARY KEY (provider_id, reference),
+    CONSTRAINT certification_reference_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
+);
+
 CREATE TABLE charge_alias (
     provider_id bigint NOT NULL,
     alias text NOT NULL,
@@ -1447,11 +1455,13 @@ CREATE TABLE merchant (
     daily_limit numeric(24,4),
     api_version smallint NOT NULL DEFAULT 2,
     withdraws_settled_only boolean NOT NULL DEFAULT false,
+    fallback_provider_id bigint,
     CONSTRAINT merchant_pkey PRIMARY KEY (merchant_id),
     CONSTRAINT merchant_api_key_hash_key UNIQUE (api_key_hash),
     CONSTRAINT merchant_name_key UNIQUE (name),
     CONSTRAINT merchant_default_account_id_fkey FOREIGN KEY (default_account_id) REFERENCES account(account_id),
     CONSTRAINT merchant_default_provider_id_fkey FOREIGN KEY (default_provider_id) REFERENCES provider(provider_id),
+    CONSTRAINT merchant_fallback_provider_id_fkey FOREIGN KEY (fallback_provider_id) REFERENCES provider(provider_id) NOT VALID,
     CONSTRAINT merchant_amount_limit_check CHECK (amount_limit > 0::numeric),
     CONSTRAINT merchant_api_key_hash_check CHECK (length(api_key_hash) = 32),
     CONSTRAINT merchant_api_version CHECK (api_version = ANY (ARRAY[1, 2])) NOT VALID,
@@ -2108,6 +2118,7 @@ CREATE TABLE provider (
     -- The merchant whose bank account receives the payouts. Null: the operator's does.
     payout_merchant_id bigint,
     expects_other_traffic boolean NOT NULL DEFAULT false,
+    payment_methods text,
     CONSTRAINT provider_pkey PRIMARY KEY (provider_id),
     CONSTRAINT provider_name_key UNIQUE (name),
     CONSTRAINT provider_kind_fkey FOREIGN KEY (kind) REFERENCES provider_kind(kind),
@@ -2167,6 +2178,15 @@ CREATE TABLE provider_credential (
     CONSTRAINT provider_credential_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
     CONSTRAINT provider_credential_name_check CHECK (name = ANY (ARRAY['apiSecret'::text, 'clientCertificate'::text, 'ca'::text, 'proxyLogin'::text])),
     CONSTRAINT provider_credential_value_check CHECK (length(value) <= 66000)
+);
+
+CREATE TABLE provider_error (
+    object_id uuid NOT NULL,
+    code text,
+    message text,
+    parameter text,
+    request_id text,
+    CONSTRAINT provider_error_pkey PRIMARY KEY (object_id)
 );
 
 CREATE TABLE provider_event (
@@ -2599,6 +2619,8 @@ CREATE TABLE settlement_fetch (
     rejected_at timestamp with time zone,
     rejected_rows bigint NOT NULL DEFAULT 0,
     leased_by uuid,
+    -- Days with a payment that was pending, in fraud review or on hold. Each pass reads them again.
+    undecided_days date[] NOT NULL DEFAULT '{}'::date[],
     CONSTRAINT settlement_fetch_pkey PRIMARY KEY (provider_id),
     CONSTRAINT settlement_fetch_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id) ON DELETE CASCADE,
     CONSTRAINT settlement_fetch_check CHECK ((refetch_from IS NULL) = (refetch_to IS NULL) AND (refetch_from <= refetch_to) IS NOT FALSE),
@@ -3029,9 +3051,13 @@ CREATE TABLE staged_payment (
     overdue_at timestamp with time zone,
     created_at timestamp with time zone NOT NULL,
     returned_at timestamp with time zone,
+    offers_instalments boolean NOT NULL DEFAULT false,
+    may_be_delayed boolean NOT NULL DEFAULT false,
+    instalments smallint,
+    last_decline_code text,
     CONSTRAINT staged_payment_pkey PRIMARY KEY (payment_id),
     CONSTRAINT staged_payment_payment_id_fkey FOREIGN KEY (payment_id) REFERENCES payment(operation_id),
-    CONSTRAINT staged_payment_doubt_check CHECK (doubt = ANY (ARRAY['page_overdue'::text, 'hold_overdue'::text, 'amount_mismatch'::text])),
+    CONSTRAINT staged_payment_doubt_check CHECK (doubt = ANY (ARRAY['page_overdue'::text, 'hold_overdue'::text, 'amount_mismatch'::text, 'pending'::text])) NOT VALID,
     CONSTRAINT staged_payment_reached_check CHECK (reached = ANY (ARRAY['Processing'::text, 'AwaitingCustomer'::text, 'Authorized'::text, 'Completed'::text, 'Failed'::text, 'Canceled'::text]))
 );
 CREATE INDEX staged_payment_inquiry ON staged_payment USING btree (provider_id, is_prompted, inquiry_at) WHERE inquiry_at IS NOT NULL;
