@@ -101,6 +101,7 @@ struct Payment {
     std::string stage = {}; // of one with manual capture or a checkout
 
     const std::string& shown() const { return stage.empty() ? status : stage; }
+    bool hasSurcharge() const { return !stage.empty() && captured > amount; }
 };
 
 struct Refund {
@@ -208,7 +209,8 @@ void Bookkeeper::judgeLedger()
         const auto payment = m_payments.find(row[2]);
         expect(payment != m_payments.end() && payment->second.status == "Completed",
                "transaction " + row[0] + " charges a payment that is not Completed");
-        const bool hasExcess = row[1] == "resolution" && lines[row[0]] == 4;
+        const bool hasSurcharge = payment != m_payments.end() && payment->second.hasSurcharge();
+        const bool hasExcess = (row[1] == "resolution" || hasSurcharge) && lines[row[0]] == 4;
         expect(row[0] == row[2] && (lines[row[0]] == 2 || hasExcess),
                "transaction " + row[0] + " is not one charge of two entries");
         resolved[row[0]] = row[1] == "resolution";
@@ -283,7 +285,7 @@ void Bookkeeper::judgePayments()
                 suspense != suspenseOfClosed.end() && !posted.contains({credited, payment.captured, payment.currency}))
                 credited = suspense->second;
             // A page's surcharge for instalments has two entries of its own.
-            const bool hasSurcharge = !payment.stage.empty() && !m_resolved[id] && payment.captured > payment.amount;
+            const bool hasSurcharge = payment.hasSurcharge() && !m_resolved[id];
             const std::int64_t price = hasSurcharge ? payment.amount : payment.captured;
             decltype(m_entriesOf)::mapped_type wanted{{payment.account, -price, payment.currency},
                                                       {credited, price, payment.currency}};
