@@ -158,9 +158,14 @@ Report readSession(const JsonValue& session)
                                                             : Status::Pending;
         report.code = intent.code;
     }
-    if (report.status == Status::Pending && intent.status == Status::Pending) {
+    if (report.status != intent.status || (report.status != Status::Pending && report.status != Status::Declined))
+        return report;
+    if (report.status == Status::Pending)
         report.code = pendingReasonOf(object);
-    }
+// Reports name a direct debit by its intent, even if it fails.
+    report.aliases = intent.aliases;
+    report.aliases.push_back(report.reference);
+    report.reference = intent.reference;
     return report;
 }
 

@@ -33,7 +33,8 @@ begin
         select n.kind || '/' || n.id, 'unknown_' || n.kind, o.payment_id::text, o.provider_id,
                (select x.invoice_id from tekil.payment x where x.operation_id = o.payment_id), o.amount_minor, o.currency, o.created_at
           from period p, tekil.pending_operation n, lateral (select * from tekil.operation x where x.operation_id = n.reported_id limit 1) o
-         where n.kind <> 'withdrawal' and n.overdue_at > statement_timestamp() and o.created_at < p.ends_at
+         where n.kind <> 'withdrawal' and (n.kind <> 'payment' or n.reason not in ('bank_debit', 'bank_transfer', 'credit_approval'))
+           and n.overdue_at > statement_timestamp() and o.created_at < p.ends_at
         union all
         select 'file/' || f.file_id, 'quarantined_file', f.file_id::text, f.provider_id, f.name, null, null, f.imported_at
           from period p join tekil.quarantined_file f on f.imported_at >= p.starts_at and f.imported_at < p.ends_at

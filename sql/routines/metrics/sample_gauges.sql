@@ -19,7 +19,11 @@ begin
         union all
         select null, f.provider_id, 0, 0, f.imported_at from tekil.settlement_file f
          where f.file_id = (select min(c.file_id) from tekil.settlement_consequence c
-                             where c.state = 'held' or (c.state = 'pending' and c.line_id is not null))),
+                             where c.state = 'held' or (c.state = 'pending' and c.line_id is not null and (
+                                   -- A direct debit's line waits for days; see tekil.page_verdict.
+                                   select (select s.may_be_delayed and (s.doubt = 'pending' or s.reached in ('Completed', 'Failed') and l.kind = 'sale')
+                                             from tekil.staged_payment s where s.payment_id = l.payment_id)
+                                     from tekil.settlement_line l where l.line_id = c.line_id) is not true))),
     grouped as (
         select case grouping(u.merchant_id, u.provider_id) when 1 then 'merchant' when 2 then 'provider' else 'all' end as scope,
                coalesce(u.merchant_id, u.provider_id, 0) as subject_id, sum(u.payments) as payments,

@@ -13,7 +13,7 @@ declare
     paid record;
 begin
     for paid in
-        select r.operation_id, r.outcome, r.code, r.reference, p.provider_reference, s.reached, s.doubt,
+        select r.operation_id, r.outcome, r.code, r.reference, p.provider_reference, s.reached, s.doubt, s.may_be_delayed,
                s.is_manual, s.saves_method, s.warn_at, s.reached in ('Processing', 'AwaitingCustomer') as is_unpaid, o.*,
                -- A hold may be captured in part at the provider, or by a capture that a restore has lost.
                case when r.outcome = 'captured' then p.amount_minor + coalesce((o.detail -> 'surchargeMinor')::bigint, 0)
@@ -56,7 +56,8 @@ begin
                 when result.reaches = 'Canceled' and paid.canceler is null and (moment < paid.warn_at or paid.outcome = 'declined') then 'released'
                 when result.decline_code is null then 'expired' end;
         end if;
-        result.reference := case when result.reaches in ('Failed', 'Canceled') then coalesce(paid.provider_reference, paid.reference)
+        result.reference := case when paid.may_be_delayed and (result.doubt = 'pending' or paid.outcome = 'declined') then paid.reference
+                               when result.reaches in ('Failed', 'Canceled') then coalesce(paid.provider_reference, paid.reference)
                                when result.reaches is not null then paid.reference end;
         return next result;
     end loop;

@@ -45,10 +45,11 @@ class FirstDayTest : public QObject, HostedShop {
     // Imports one row of Stripe's balance report, and waits for its first verdict.
     bool report(const Reply& page, const std::string& category, const std::string& amount) const
     {
-        const std::string id = page.member("operationId");
+        const bool isSale = category == "charge"; // a failure has no metadata
+        const std::string id = now(page).member(isSale ? "operationId" : "providerReference");
         const std::string file = m_lab->file(
-            category + id + ".csv", "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,"
-                                    "payment_metadata[operation_id]\ntxn_"
+            category + id + ".csv", "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,"s
+                                        + (isSale ? "payment_metadata[operation_id]" : "payment_intent_id") + "\ntxn_"
                                         + category + id + "," + m_since.substr(0, 10) + " " + m_since.substr(11, 8)
                                         + ",eur," + amount + ",0.00," + amount + "," + category + "," + id + "\n");
         return m_lab->tekild({"settlement", "import", file, "--provider", "stripe", "--profile", "stripe-balance"})
@@ -179,11 +180,22 @@ private Q_SLOTS:
         QCOMPARE(now(paid).member("pendingReason"), "bank_debit"s);
         QCOMPARE(m_lab->owner("select count(*) from tekil.pending_operation where overdue_at > now()"), "2"s);
         QCOMPARE(m_lab->owner("select count(*) from console.inbox where record_id = " + idOf(paid)), "0"s);
+        QCOMPARE(
+            m_lab->owner(
+                "select count(*) from console.day_items(tekil.business_day(now())) where kind = 'unknown_payment'"),
+            "0"s);
         QCOMPARE(step(paid, "cancel").status, 409);
+        const std::string since = m_lab->owner(
+            "update tekil.settlement_file set imported_at = imported_at - interval '2 days'; select now()");
+        QVERIFY(m_lab->becomes("select count(*) > 0 from tekil.metric_sample where scope = 'all' and step_seconds = 1 "
+                               "and reconcile_age_seconds < 86400 and at > '"
+                                   + since + "'",
+                               "t"));
         submit(paid, "clear");
         submit(bounced, "bounce");
         QVERIFY(reaches(paid, "Completed") && reaches(bounced, "Failed"));
         QCOMPARE(now(bounced).member("declineCode"), "insufficient_funds"s);
+        QVERIFY(now(bounced).member("providerReference").starts_with("pi_"));
         QVERIFY(linesAreJudgedAgain() && report(bounced, "charge_failure", "-100.00") && linesAreJudgedAgain());
         QCOMPARE(m_lab->sql(casesOf(paid)) + m_lab->sql(casesOf(bounced)), ""s);
         QVERIFY(m_lab->becomes(
