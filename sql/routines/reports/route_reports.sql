@@ -35,7 +35,7 @@ begin
         end if;
         continue when judged.kind is distinct from 'staged' or judged.state in ('Processing', 'Unknown', 'Pending');
         if details[r.arrival]::jsonb ?| '{lastDeclineCode,pendingReason}' then
-            moves := moves || array(select tekil.follow_page(judged, details[r.arrival]::jsonb, moment));
+            perform tekil.follow_page(judged, details[r.arrival]::jsonb, moment);
         end if;
         if judged.applies_to = 'step' then
             step := tekil.decided_row(judged.step_id, 'Completed');
@@ -50,7 +50,7 @@ begin
             perform tekil.refresh_stage(judged, details[r.arrival]::jsonb, moment);
         end if;
     end loop;
-    moves := moves || array(select tekil.follow_provider(followed, details, instance, moment) where cardinality(followed) > 0);
+    moves := array(select tekil.follow_provider(followed, details, instance, moment) where cardinality(followed) > 0);
 end
 $$;
 revoke all on function tekil.route_reports from public;

@@ -1,7 +1,7 @@
 -- needs: reports/report_row stages/move_of payments/announce_payment
 -- Records a failed attempt on a page (detail lastDeclineCode), after which a pending payment awaits its customer again. A page that has
 -- ended is watched for as long as a payment on it is pending. The caller holds the payment.
-create or replace function tekil.follow_page(judged tekil.report_row, detail jsonb, moment timestamptz) returns setof tekil.stage_move
+create or replace function tekil.follow_page(judged tekil.report_row, detail jsonb, moment timestamptz) returns void
     language plpgsql
     set search_path = pg_catalog
 as $$
@@ -18,8 +18,9 @@ begin
             return;
         elsif (select s.doubt from tekil.staged_payment s where s.payment_id = id) = 'pending' then
             update tekil.staged_payment s set doubt = null where s.payment_id = id;
-            return next tekil.move_of(id, 'declined');
-        elsif found then
+            perform tekil.end_operations('{}', null, null, moment, moves => array[tekil.move_of(id, 'declined')]);
+        end if;
+        if found then
             perform tekil.announce_payment(id, 'Updated', moment);
         end if;
     end if;

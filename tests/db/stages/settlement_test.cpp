@@ -105,6 +105,22 @@ private Q_SLOTS:
         QCOMPARE(m_shop->books.count("settlement_match") + m_shop->books.cases(), "2"s);
     }
 
+    void aPendingPageWhosePaymentFailsAwaitsItsCustomerAgain()
+    {
+        const auto page = m_shop->page();
+        m_shop->report(page, {"pending", "7", {}, R"(,"pendingReason":"review")"});
+        QCOMPARE(m_shop->status(page), "Unknown"s);
+        const auto rejected = operations::Outcome::of(
+            {.proof = providers::Proof::AwaitingCustomer,
+             .stage = providers::StageDetails{.lastDeclineCode = "fraud_rejected"}},
+            true);
+        for (int inquiry = 0; inquiry < 2; ++inquiry)
+            must(db::runBatch(m_shop->books.engine, sql::operations::finish,
+                              {operations::argumentsOf({page->id, 0, rejected, {}, {}}, m_shop->books.instance, {})}));
+        QCOMPARE(m_shop->status(page) + " " + m_shop->messages(page),
+                 "AwaitingCustomer payment.unknown payment.updated"s);
+    }
+
     void aLateChargeHasTheSumOfItsItems()
     {
         const auto hold = m_shop->hold();
@@ -112,6 +128,9 @@ private Q_SLOTS:
         m_shop->books.import(itemReport({"7,1,60.00," + hold->id.text(), "7,2,44.00," + hold->id.text()}));
         QCOMPARE(m_shop->books.apply(), "1 late_capture"s);
         QCOMPARE(m_shop->books.sql("select sum(amount_minor) from tekil.case_report"), "10400"s);
+        QCOMPARE(m_shop->books.sql(
+                     "select min((tekil.judge_line(payment_id, l, '7')).amount_minor) from tekil.settlement_line l"),
+                 "10400"s);
     }
 
     void aLineThatCameBeforeItsReferenceIsMatchedLater()
