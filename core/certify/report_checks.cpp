@@ -1,9 +1,8 @@
 // Checks of what the provider reports afterwards: its events, and the rows that a scheduled fetch would import.
 #include "core/base/clock.h"
 #include "core/certify/checks.h"
-#include "core/fetch/iyzico_source.h"
 #include "core/fetch/provider_reader.h"
-#include "core/fetch/stripe_source.h"
+#include "core/fetch/source.h"
 #include "core/providers/answer_rules.h"
 #include "core/providers/id_time.h"
 #include "core/reconciliation/file_reading.h"
@@ -86,9 +85,7 @@ Result<Lines> fetchLines(const Run& run)
         .noteUndecided = [](std::optional<Uuid> /*hold*/) {},
         .reportDispute = [](const std::string& /*dispute*/) { return Result<void>(); },
         .openDisputes = [] { return Result<std::vector<std::string>>(std::vector<std::string>()); }};
-    constexpr std::int64_t kIstanbulSeconds = 10'800;
-    const auto source = run.probe.row().kind == "stripe" ? fetch::Source{fetch::fetchStripe, 0}
-                                                         : fetch::Source{fetch::fetchIyzico, kIstanbulSeconds};
+    const fetch::Source source = fetch::sourceOf(run.probe.row().kind);
     const auto dayOf = [&source](std::int64_t ms) {
         return (ms / 1'000 + source.utcOffsetSeconds) / fetch::kDaySeconds;
     };

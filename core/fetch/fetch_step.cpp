@@ -3,8 +3,6 @@
 #include "core/base/digest.h"
 #include "core/base/fault.h"
 #include "core/fetch/dispute_store.h"
-#include "core/fetch/iyzico_source.h"
-#include "core/fetch/stripe_source.h"
 #include "core/reconciliation/settlement_import.h"
 #include "core/reconciliation/storable.h"
 #include "sql_queries.h"
@@ -27,12 +25,6 @@ using reconciliation::ImportState;
 using Places = std::vector<std::size_t>; // of rows in a batch, from 0, ascending
 
 // iyzico does not document its day's time zone. Its files use Istanbul's, and the overlap covers any other.
-Source sourceOf(const std::string& kind)
-{
-    constexpr std::int64_t kIstanbulSeconds = 10'800;
-    return kind == "stripe" ? Source{fetchStripe, 0} : Source{fetchIyzico, kIstanbulSeconds};
-}
-
 // Calls `read` with a file in memory that has these rows of the batch.
 template <class Read>
 std::invoke_result_t<Read, int> withFile(const Batch& batch, const Places& places, Read read)

@@ -1,6 +1,8 @@
 #include "core/fetch/source.h"
 
 #include "core/base/clock.h"
+#include "core/fetch/iyzico_source.h"
+#include "core/fetch/stripe_source.h"
 
 namespace tekil::fetch {
 
@@ -24,6 +26,12 @@ std::string csvRow(std::initializer_list<std::string_view> cells)
 Error unexpectedResponse(const std::string& what)
 {
     return {ErrorCode::ProviderUnavailable, what};
+}
+
+Source sourceOf(const std::string& kind)
+{
+    constexpr std::int64_t kIstanbulSeconds = 10'800;
+    return kind == "stripe" ? Source{fetchStripe, 0} : Source{fetchIyzico, kIstanbulSeconds};
 }
 
 } // namespace tekil::fetch

@@ -51,4 +51,6 @@ std::string dateOf(std::int64_t day); // "2026-03-05"
 std::string csvRow(std::initializer_list<std::string_view> cells); // always one line
 Error unexpectedResponse(const std::string& what);
 
+Source sourceOf(const std::string& kind); // of stripe or iyzico
+
 } // namespace tekil::fetch
