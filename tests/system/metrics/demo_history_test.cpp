@@ -114,9 +114,9 @@ private Q_SLOTS:
             " from tekil.payment, date_part('hour', timezone('Europe/Istanbul', created_at)) h");
         row("ordinary balances",
             "count(*) > 300 and max(available_minor) < 5000000 from tekil.account where kind = 'customer'");
-        row("every age of Unknown",
-            "count(distinct width_bucket(now() - created_at, '{5 min, 30 min, 2 hours, 1 day}'::interval[])) = 5"
-            " from tekil.payment where status = 'Unknown'");
+        row("every age of Unknown", "count(distinct width_bucket((select max(created_at) from tekil.payment) - "
+                                    "created_at, '{5 min, 30 min, 2 hours, 1 day}'::interval[])) = 5"
+                                    " from tekil.payment where status = 'Unknown'");
         row("refunds", "array_agg(status) @> '{Completed, Unknown}' and min(created_at) < now() - interval '20 days' "
                        "from tekil.refund");
         row("withdrawals", "array_agg(status) @> '{Completed, Returned, Unknown, AwaitingApproval}'"
