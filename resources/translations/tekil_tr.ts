@@ -5831,8 +5831,8 @@
         <translation>Hata kodu</translation>
     </message>
     <message>
-        <source>Error message</source>
-        <translation>Hata mesajı</translation>
+        <source>The provider&apos;s message: %1</source>
+        <translation>Sağlayıcının mesajı: %1</translation>
     </message>
     <message>
         <source>Provider request</source>
@@ -17003,8 +17003,8 @@
         <translation>Belirsiz işlem yok.</translation>
     </message>
     <message>
-        <source>Every payment, refund and withdrawal has a known outcome.</source>
-        <translation>Tüm ödemelerin, iadelerin ve para çekmelerin sonucu belli.</translation>
+        <source>Operations that are pending at a provider appear here once they are overdue.</source>
+        <translation>Sağlayıcıda bekleyen işlemler, geciktiklerinde burada görünür.</translation>
     </message>
     <message>
         <source>Nothing is waiting.</source>

@@ -246,7 +246,7 @@ EmptyText InboxPage::emptyText() const
     if (m_onlyUnknown)
         return {EmptyText::Kind::AllDone,
                 tr("Nothing is Unknown."),
-                tr("Every payment, refund and withdrawal has a known outcome."),
+                tr("Operations that are pending at a provider appear here once they are overdue."),
                 {}};
     return {EmptyText::Kind::AllDone, tr("Nothing is waiting."), tr("Work that needs an operator appears here."), {}};
 }

@@ -6,6 +6,7 @@
 #include "ui/records/operation/link_list.h"
 #include "ui/records/operation/revision_text.h"
 #include "ui/records/payments/customer_block.h"
+#include "ui/records/payments/explanation_facts.h"
 #include "ui/records/payments/notes_block.h"
 #include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
@@ -161,6 +162,7 @@ void RecordSummary::setRecord(const PaymentRecord& record, std::int64_t nowUs)
     m_advice->setText(isDispute                   ? disputes::disputeAdvice(record, nowUs)
                       : record.revision.isEmpty() ? transfers::movementAdvice(record)
                                                   : revisionText(record.revision));
+    m_advice->setText(QStringLiteral("%1 %2").arg(m_advice->text(), refusalText(record)).trimmed());
     m_evidence->setEvidence(openEvidence(record));
     m_advice->setHidden(m_advice->text().isEmpty());
     m_diagram->setHidden(isDispute || record.shownStatus.startsWith(u"Corrected"));

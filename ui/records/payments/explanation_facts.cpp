@@ -24,9 +24,25 @@ QString awaitedText(const QString& reason)
 
 } // namespace
 
+QJsonObject explanationOf(const PaymentRecord& record)
+{
+    for (const QJsonValue item : record.evidence)
+        if (item[u"source"].toString() == u"explanation")
+            return item.toObject();
+    return {};
+}
+
+QString refusalText(const PaymentRecord& record)
+{
+    const QString message = explanationOf(record).value(u"message").toString();
+    return message.isEmpty() || record.state == PaymentState::Completed
+               ? QString()
+               : ExplanationText::tr("The provider's message: %1").arg(message);
+}
+
 QVector<Fact> explanationFactsOf(const PaymentRecord& record)
 {
-    const QJsonObject& said = record.explanation;
+    const QJsonObject said = explanationOf(record);
     QVector<Fact> facts;
     const auto add = [&facts](const QString& label, const QString& value, bool isKey) {
         if (!value.isEmpty())
@@ -40,7 +56,6 @@ QVector<Fact> explanationFactsOf(const PaymentRecord& record)
     if (const QString code = said[u"last_decline_code"].toString(); code != record.declineCode)
         add(ExplanationText::tr("Last decline"), code, true);
     add(ExplanationText::tr("Error code"), said[u"code"].toString(), true);
-    add(ExplanationText::tr("Error message"), said[u"message"].toString(), false);
     add(ExplanationText::tr("Provider request"), said[u"request_id"].toString(), true);
     return facts;
 }

@@ -40,7 +40,8 @@ QWidget* bodyBlock(const QString& text, const QString& name)
     QJsonParseError error{};
     const QJsonDocument json = QJsonDocument::fromJson(text.toUtf8(), &error);
     const bool isObject = error.error == QJsonParseError::NoError && json.isObject();
-    auto* view = new QPlainTextEdit(isObject ? QString::fromUtf8(json.toJson()).trimmed() : text);
+    auto* view = new QPlainTextEdit(isObject ? QString::fromUtf8(json.toJson()).trimmed()
+                                             : QString(text).replace(u'&', u"\n&"_s)); // a form's fields
     view->setReadOnly(true);
     view->setFont(faceFont(Face::Mono));
     view->setAccessibleName(name);

@@ -109,7 +109,6 @@ struct PaymentRecord : Operation {
     std::optional<Operation> invoicePayment; // the payment that holds the invoice of a failed one
     QJsonObject dispute;                     // a dispute's row of console.dispute
     QJsonObject revision; // of console.revision
-    QJsonObject explanation; // the provider's, from console.record_of
     QVector<StateChange> changes;
     QVector<Attempt> attempts;
     QVector<KeyEvent> events;
