@@ -299,7 +299,7 @@ BankCall StripeDialect::callOf(const Request& request, BankOperation operation)
             // Stripe stores a 500 under the key. The other errors come before the key is read.
             .fail =
                 [this, request](int status, const std::string& code) {
-                    const Response response = error(status, status < 500 ? "invalid_request_error" : "api_error", code);
+                    Response response = error(status, status < 500 ? "invalid_request_error" : "api_error", code);
                     if (status != 500)
                         return response;
                     const Stored* known = storedFor(request);

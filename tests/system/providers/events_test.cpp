@@ -1,4 +1,5 @@
 // Stripe's and iyzico's events that come early, are large, or decide nothing.
+#include "core/base/uuid.h"
 #include "tests/support/test_main.h"
 #include "tests/system/providers/provider_lab.h"
 

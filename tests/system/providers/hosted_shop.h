@@ -21,7 +21,8 @@ inline std::string tokenOf(const Reply& checkout)
     return url.substr(url.rfind('/') + 1);
 }
 
-struct HostedShop {
+class HostedShop {
+protected:
     std::unique_ptr<ProviderLab> m_lab;
     std::string m_since;
 
