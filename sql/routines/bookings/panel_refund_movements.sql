@@ -40,6 +40,10 @@ begin
                                  select from tekil.settlement_line l where l.payment_id = c.operation_id and l.refund_id = b.refund_id))))
            -- The whole case waits while one of Tekil's open refunds may turn out to be in it,
            and not exists (select from own f join fact o using (amount_minor) where f.status <> 'Completed')
+           -- or a larger one that no report lists, if iyzico may have left out its surcharge,
+           and not exists (select from own f, fact o join tekil.settlement_line l on l.line_id = o.line_id
+                            where l.instalments > 1 and l.other_refs ? 'itemRemainder' and f.amount_minor > o.amount_minor
+                              and not exists (select from tekil.settlement_match m where m.leg_id = f.refund_id))
            -- or while it may be the return of an excess whose own case is still open.
            and not exists (select from tekil.reconciliation_case o
                             where o.operation_id = c.operation_id and o.state = 'open' and o.kind in ('duplicate_charge', 'amount_mismatch'))

@@ -138,6 +138,17 @@ private Q_SLOTS:
         QCOMPARE(refunds() + m_shop->books.openCases(), "Completed Completed Unknown");
     }
 
+    void aRefundThatMayLackItsSurchargeIsNotBookedAgain()
+    {
+        const std::string bookable = "select (tekil.preview_booking(case_id::text, null)).code is null from "
+                                     "tekil.reconciliation_case where kind = 'unexpected_refund'";
+        m_shop->refund(m_sale, 5'150, "re_1");
+        load({{.ids = {1}, .amount = "100"}, {.ids = {1}, .type = "refund", .amount = "40"}});
+        QCOMPARE(m_shop->books.sql(bookable), "f");
+        load({{.ids = {1}, .type = "refund", .amount = "51.50", .time = "11:00:00"}});
+        QCOMPARE(m_shop->books.sql(bookable), "t");
+    }
+
     void aRefundFromThePanelIsStillACase()
     {
         load({{}, {.ids = {1}, .type = "refund", .amount = "10"}});
