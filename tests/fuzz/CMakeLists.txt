@@ -17,7 +17,8 @@ set(fuzz_sources
   core/http/content_type.cpp core/api/idempotency_key.cpp core/api/prefer.cpp core/payments/request.cpp
   core/providers/answer_rules.cpp core/providers/backoff_rules.cpp core/providers/adapters.cpp
   core/providers/error_rules.cpp core/providers/event_signature.cpp core/payments/request_members.cpp
-  core/payments/stage_members.cpp core/payments/metadata.cpp core/url/url.cpp)
+  core/providers/engine_address.cpp core/providers/error_message.cpp core/providers/page_options.cpp
+  core/payments/checkout_members.cpp core/payments/stage_members.cpp core/payments/metadata.cpp core/url/url.cpp)
 file(GLOB adapter_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/core/providers/*/*.cpp")
 file(GLOB_RECURSE settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
   "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp")
