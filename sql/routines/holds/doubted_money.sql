@@ -14,7 +14,7 @@ begin
         select s.account::bigint, s.sign * abs((e.m).amount_minor) from effect e, lateral (values (e.debit, 1), (e.credit, -1)) s (account, sign)
          where s.account ~ '^[0-9]' and (s.sign = 1 or c.kind not like '%refund%')
         union all
-        select p.collection_account_id, least(p.amount_minor, case c.kind
+        select p.collection_account_id, least(greatest(p.amount_minor, p.captured_minor), case c.kind
                    when 'dispute_contradicted' then (select coalesce(sum(d.doubted_minor), 0) from tekil.contradicted_disputes(c) d)
                    when 'chargeback' then c.at_risk_minor
                    else (select coalesce(sum(r.amount_minor), 0) from (

@@ -8,7 +8,7 @@ as $$
 declare
     paid constant tekil.payment := (select p from tekil.payment p where p.operation_id = payment);
 begin
-    if not tekil.is_netted(payment) or amount_minor > paid.amount_minor then
+    if not tekil.is_netted(payment) or amount_minor > greatest(paid.amount_minor, paid.captured_minor) then
         return false;
     end if;
     perform from tekil.account a where a.account_id = paid.collection_account_id and a.posting_mode <> 'plain' for update;
