@@ -135,6 +135,25 @@ private Q_SLOTS:
         QCOMPARE(shop.withdraw(4'700), "Completed");
     }
 
+    void norDoesItCoverAWithdrawalThatAwaitsApproval()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.beOwnShop();
+        shop.set("merchant", shop.name, R"("settledOnly":true,"approveAbove":"0")");
+        shop.sell("a", 10'000);
+        shop.report({{"charge", 10'000, 0, "pi_a"}});
+        QCOMPARE(shop.withdraw(1), "Failed");
+        shop.provider = shop.addProvider(shop.name + "-cards", "stripe");
+        shop.sell("b", 3'000);
+        shop.report({{"charge", 3'000, 0, "pi_b"}});
+        const std::string obstacle = "select tekil.send_obstacle('withdrawal', "
+                                     + test::quoted(tekil.accepted(shop.withdrawal(3'000))->id.text()) + ")";
+        QCOMPARE(tekil.status(shop.lastWithdrawal) + shop.books.sql(obstacle), "Processing held");
+        shop.report({{"dispute", -3'000, 0, "pi_b"}});
+        QCOMPARE(shop.books.sql(obstacle), "money_held");
+    }
+
     void norCanATopUpOrAConvertedSaleThatItPaysOut()
     {
         Treasury tekil;
