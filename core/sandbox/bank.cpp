@@ -335,6 +335,7 @@ Result<std::unique_ptr<Bank>> Bank::start(http::Loop& loop, BankOptions options)
     http::ServerOptions serving;
     serving.listen = options.listen;
     serving.limits.connections = 20'000;
+    serving.limits.bodyBytes *= 4; // form encoding can triple the largest basket, and adds the field names
     serving.handler = [weak = std::weak_ptr<Impl>(impl)](Request request, const Responder& responder) {
         if (const auto self = weak.lock())
             self->route(request, responder);

@@ -135,6 +135,21 @@ private Q_SLOTS:
         QCOMPARE(m_lab->sql(casesOf(page)), ""s);
     }
 
+    void theLargestBasketIsPaid()
+    {
+        std::string name, items;
+        for (int letter = 0; letter < 250; ++letter)
+            name += "ş";
+        for (int item = 0; item < 100; ++item)
+            items.append(item == 0 ? "" : ",").append(JsonWriter().member("name", name).number("price", 1).take());
+        for (const std::string& provider : kProviders) {
+            const Reply page = open(provider, R"("items":[)" + items + "]");
+            QVERIFY2(page.member("status") == "AwaitingCustomer", page.body.c_str());
+            submit(page, "approve");
+            QVERIFY(reaches(page, "Completed"));
+        }
+    }
+
     void aFailedFormIsCanceledAndALatePaymentIsAnExtraCharge()
     {
         const std::string body = order("iyzico", R"("instalments":[1,3])");
