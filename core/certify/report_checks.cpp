@@ -1,15 +1,14 @@
 // Checks of what the provider reports afterwards: its events, and the rows that a scheduled fetch would import.
 #include "core/base/clock.h"
 #include "core/certify/checks.h"
+#include "core/fetch/batch_file.h"
 #include "core/fetch/provider_reader.h"
-#include "core/fetch/source.h"
 #include "core/providers/answer_rules.h"
 #include "core/providers/id_time.h"
 #include "core/reconciliation/file_reading.h"
 #include "sql_queries.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <numeric>
 #include <set>
 
@@ -56,13 +55,12 @@ Result<void> addLines(const fetch::Batch& batch, Lines& lines)
 {
     if (batch.rows.empty())
         return {};
-    const std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(std::tmpfile(), std::fclose);
-    const std::string text = std::accumulate(batch.rows.begin(), batch.rows.end(), batch.header);
-    if (!file || std::fputs(text.c_str(), file.get()) < 0 || std::fseek(file.get(), 0, SEEK_SET) != 0)
-        return Error{ErrorCode::IoFailed, "cannot buffer " + batch.name};
-    const reconciliation::Profile profile = *reconciliation::shippedProfile(batch.profile);
-    const auto report = reconciliation::readFile(fileno(file.get()),
-                                                 {.profile = &profile, .limits = {}, .firstLines = batch.rows.size()});
+    fetch::Places all(batch.rows.size());
+    std::iota(all.begin(), all.end(), 0);
+    const reconciliation::Profile profile = fetch::profileOf(batch);
+    const auto report = fetch::withFile(batch, all, [&](int fd) {
+        return reconciliation::readFile(fd, {.profile = &profile, .limits = {}, .firstLines = all.size()});
+    });
     if (!report)
         return report.error();
     if (!report->firstRejects.empty())

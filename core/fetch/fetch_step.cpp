@@ -2,15 +2,13 @@
 
 #include "core/base/digest.h"
 #include "core/base/fault.h"
+#include "core/fetch/batch_file.h"
 #include "core/fetch/dispute_store.h"
 #include "core/reconciliation/settlement_import.h"
 #include "core/reconciliation/storable.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
-
-#include <sys/mman.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <map>
@@ -22,31 +20,6 @@ namespace {
 
 using reconciliation::ImportReport;
 using reconciliation::ImportState;
-using Places = std::vector<std::size_t>; // of rows in a batch, from 0, ascending
-
-// iyzico does not document its day's time zone. Its files use Istanbul's, and the overlap covers any other.
-// Calls `read` with a file in memory that has these rows of the batch.
-template <class Read>
-std::invoke_result_t<Read, int> withFile(const Batch& batch, const Places& places, Read read)
-{
-    std::string text = batch.header;
-    for (const std::size_t place : places)
-        text += batch.rows[place];
-    const int fd = ::memfd_create("tekil-fetch", MFD_CLOEXEC);
-    std::invoke_result_t<Read, int> result = Error{ErrorCode::IoFailed, "cannot buffer " + batch.name};
-    if (fd >= 0 && ::pwrite(fd, text.data(), text.size(), 0) == std::ssize(text))
-        result = read(fd);
-    if (fd >= 0)
-        ::close(fd);
-    return result;
-}
-
-reconciliation::Profile profileOf(const Batch& batch)
-{
-    reconciliation::Profile profile = *reconciliation::shippedProfile(batch.profile);
-    profile.detectFormats = false; // no spreadsheet has re-saved these rows
-    return profile;
-}
 
 // Removes the rows that the profile rejects, and returns them. In one file, they would quarantine the others.
 Result<Places> takeRejected(const Batch& batch, Places& places)

@@ -28,6 +28,7 @@ Error unexpectedResponse(const std::string& what)
     return {ErrorCode::ProviderUnavailable, what};
 }
 
+// iyzico does not document its day's time zone. Its files use Istanbul's, and the overlap covers any other.
 Source sourceOf(const std::string& kind)
 {
     constexpr std::int64_t kIstanbulSeconds = 10'800;
