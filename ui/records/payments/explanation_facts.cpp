@@ -24,17 +24,9 @@ QString awaitedText(const QString& reason)
 
 } // namespace
 
-QJsonObject explanationOf(const PaymentRecord& record)
-{
-    for (const QJsonValue item : record.evidence)
-        if (item[u"source"].toString() == u"explanation")
-            return item.toObject();
-    return {};
-}
-
 QString refusalText(const PaymentRecord& record)
 {
-    const QString message = explanationOf(record).value(u"message").toString();
+    const QString message = record.explanation.value(u"message").toString();
     return message.isEmpty() || record.state == PaymentState::Completed
                ? QString()
                : ExplanationText::tr("The provider's message: %1").arg(message);
@@ -42,7 +34,7 @@ QString refusalText(const PaymentRecord& record)
 
 QVector<Fact> explanationFactsOf(const PaymentRecord& record)
 {
-    const QJsonObject said = explanationOf(record);
+    const QJsonObject& said = record.explanation;
     QVector<Fact> facts;
     const auto add = [&facts](const QString& label, const QString& value, bool isKey) {
         if (!value.isEmpty())

@@ -5,8 +5,6 @@
 
 namespace tekil::ui::payments {
 
-// The item of the record's evidence that supports no outcome; see console.record_of.
-QJsonObject explanationOf(const PaymentRecord& record);
 QVector<Fact> explanationFactsOf(const PaymentRecord& record);
 QString refusalText(const PaymentRecord& record); // empty if there is no message
 

@@ -65,7 +65,7 @@ PaymentRecord headOf(const Row& row)
     head.openKind = json[u"open_kind"].toString();
     head.outcomes = json[u"outcomes"].toVariant().toStringList();
     head.evidence = json[u"evidence"].toArray();
-    head.evidence << json[u"explanation"];
+    head.explanation = json[u"explanation"].toObject();
     head.revision = json[u"revision"].toObject();
     head.dispute = json[u"dispute"].toObject();
     if (json[u"invoice_payment"].isObject())
@@ -154,18 +154,18 @@ QVector<Query> recordQueries(const QString& operationId)
 
 QJsonArray openEvidence(const PaymentRecord& record)
 {
-    QJsonArray open;
+    if (record.isUnknown())
+        return record.evidence;
+    QJsonArray contrary;
     // A provider that declined has also overruled its earlier reports, and a similar line is then another payment's.
     const bool isDeclined = record.outcomeSource == u"provider" || record.outcomeSource == u"engine";
     for (const QJsonValue item : record.evidence) {
         const QString source = item[u"source"].toString();
-        const bool isContrary = record.state == PaymentState::Failed && item[u"supports"] == u"happened"_s
-                                && source != u"case" && source != u"provider_report"
-                                && (!isDeclined || source == u"held_file");
-        if (record.isUnknown() ? source != u"explanation" : isContrary)
-            open << item;
+        if (record.state == PaymentState::Failed && item[u"supports"] == u"happened"_s && source != u"case"
+            && source != u"provider_report" && (!isDeclined || source == u"held_file"))
+            contrary << item;
     }
-    return open;
+    return contrary;
 }
 
 const Rows& linksOf(const Answer& answer)

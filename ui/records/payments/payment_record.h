@@ -106,6 +106,7 @@ struct PaymentRecord : Operation {
     QString openKind;                    // of the operation that has no outcome
     QStringList outcomes;                // the actions that can resolve it
     QJsonArray evidence;
+    QJsonObject explanation; // the provider's; see console.record_of
     std::optional<Operation> invoicePayment; // the payment that holds the invoice of a failed one
     QJsonObject dispute;                     // a dispute's row of console.dispute
     QJsonObject revision; // of console.revision

@@ -343,7 +343,7 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
     add(Words::tr("Outcome from"), sourceOfOutcome(record.outcomeSource));
     if (record.isPayment() && record.source != u"account")
         add(Words::tr("Paid with"), sourceText(record));
-    if (const int instalments = explanationOf(record).value(u"instalments").toInt(); instalments > 1)
+    if (const int instalments = record.explanation.value(u"instalments").toInt(); instalments > 1)
         add(Words::tr("Instalments"), QString::number(instalments));
     if (record.kind == u"withdrawal") {
         add(Words::tr("Destination"), transfers::destinationText(record), !record.destination.isEmpty());

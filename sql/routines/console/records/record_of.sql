@@ -32,8 +32,7 @@ begin
     end if;
     return to_jsonb(r) || more || jsonb_build_object(
         'revision', console.revision(id),
-        'explanation', jsonb '{"source":"explanation"}'
-            || coalesce((select jsonb_build_object('last_decline_code', s.last_decline_code, 'instalments', s.instalments)
+        'explanation', coalesce((select jsonb_build_object('last_decline_code', s.last_decline_code, 'instalments', s.instalments)
                                    from tekil.staged_payment s where s.payment_id = id), '{}')
             || coalesce((select jsonb_build_object('code', e.code, 'request_id', e.request_id,
                                     'message', case when console.reads_customers() then e.message end)
