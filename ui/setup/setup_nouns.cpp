@@ -155,7 +155,7 @@ SetupNoun providers()
                   "paymentMethods timeoutMs keyWindowMs inquiryGraceMs notFoundFinal")},
              {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"),
               Texts::tr("Engines use the new settings without a restart."),
-              ids("url capability features paymentMethods publicUrl sameAccount timeoutMs keyWindowMs inquiryGraceMs "
+              ids("url sameAccount capability features paymentMethods publicUrl timeoutMs keyWindowMs inquiryGraceMs "
                   "notFoundFinal maxConcurrency rate ratePerMinute definiteRefusals"),
               SecretKind::None, isExternal},
              {u"credentials"_s, kind, u"set"_s, Approval, Texts::tr("Credentials…"),
