@@ -43,6 +43,17 @@ Claim claimOf(const std::string& body, Uuid operation, Money money)
     return claim;
 }
 
+// iyzico reports an unpaid form as an error. That may expire the form or decide its cancellation, and nothing else.
+bool isAboutUnpaidForm(const Adapter& adapter, int status, const JsonValue& body, OperationKind kind, Proof proof)
+{
+    const bool hasFailed = body.textOf("paymentStatus") == "FAILURE", isUnused = body.textOf("errorCode") == "5122";
+    if (&adapter != findAdapter("iyzico") || status / 100 != 4 || !(hasFailed || isUnused))
+        return false;
+    if (kind == OperationKind::Cancellation)
+        return proof == (isUnused ? Proof::Declined : Proof::Captured);
+    return kind == OperationKind::Checkout && proof == Proof::Lapsed;
+}
+
 } // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
@@ -97,11 +108,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             second.subject.kind = kind;
             const ChargeOutcome outcome = classify(*adapter, answered, second, row);
             const InquiryOutcome asked = classifyInquiry(*adapter, answered, second.subject);
-            fuzz::holds(outcome.proof != Proof::Refused, "a repeated request is never refused");
+            // Nobody has the address of an earlier attempt's page, so it cannot be paid.
+            fuzz::holds(outcome.proof != Proof::Refused || kind == OperationKind::Checkout,
+                        "a repeated request that may have moved money is never refused");
             // Stripe's error may show that a hold is canceled already.
             const bool isCaptured = outcome.proof == Proof::Captured && kind != OperationKind::Cancellation;
-            fuzz::holds(status / 100 == 2 || (!isCaptured && asked.charge.proof == Proof::Unknown),
-                        "an error proves no capture");
+            fuzz::holds(status / 100 == 2 || !isCaptured, "an error proves no capture");
+            fuzz::holds(status / 100 == 2 || asked.charge.proof == Proof::Unknown
+                            || (json && isAboutUnpaidForm(*adapter, status, *json, kind, asked.charge.proof)),
+                        "a failed inquiry proves nothing");
             for (const ChargeOutcome& read : {outcome, asked.charge}) {
                 fuzz::holds(startsStages(kind) || (read.proof != Proof::Authorized && read.proof != Proof::Lapsed),
                             "only an authorization or a checkout holds or lapses");
