@@ -2,6 +2,7 @@
 
 #include "core/db/compatibility.h"
 #include "core/db/online_steps.h"
+#include "core/db/rebuild_locks.h"
 #include "core/db/routines.h"
 #include "sql_queries.h"
 
@@ -174,7 +175,8 @@ Result<void> execute(const Connection& owner, Transaction& transaction, const sq
 
 // Applies one migration, unless another migrator did meanwhile. Offline, the console's views go first, for they hold
 // the tables they read as they are.
-Result<bool> applyOne(Connection& owner, const sql::Migration& migration, const Schema& schema, Upgrade upgrade)
+Result<bool> applyOne(Connection& owner, const sql::Migration& migration, const Schema& schema, Upgrade upgrade,
+                      RebuildLocks& locks)
 {
     Result<Transaction> transaction = beginAlone(owner, upgrade);
     if (!transaction)
@@ -191,6 +193,8 @@ Result<bool> applyOne(Connection& owner, const sql::Migration& migration, const 
     Result<void> done;
     if (upgrade == Upgrade::Offline)
         done = runAll(*transaction, {sql::db::consoleDrop, sql::db::digestDelete});
+    else if (stepOf(migration).kind == MigrationStep::Kind::Contract)
+        done = locks.take(*transaction, schema);
     if (done)
         done = execute(owner, *transaction, migration, schema, upgrade);
     if (done)
@@ -199,7 +203,8 @@ Result<bool> applyOne(Connection& owner, const sql::Migration& migration, const 
 }
 
 // After an expanding migration, the routines are built even if their text is the same: views take up new columns.
-Result<bool> rebuildRoutines(Connection& owner, const Schema& schema, Upgrade upgrade, bool hasMigrated)
+Result<bool> rebuildRoutines(Connection& owner, const Schema& schema, Upgrade upgrade, bool hasMigrated,
+                             RebuildLocks& locks)
 {
     Result<Transaction> transaction = beginAlone(owner, upgrade);
     if (!transaction)
@@ -220,6 +225,8 @@ Result<bool> rebuildRoutines(Connection& owner, const Schema& schema, Upgrade up
         if (!engines)
             return engines.error();
         rebuild = engines->empty() ? Rebuild::Changed : Rebuild::ChangedBesideEngines;
+        if (const auto locked = locks.take(*transaction, schema); !locked)
+            return locked.error();
     }
     if (Result<void> done = buildRoutines(*transaction, schema, rebuild); !done)
         return done.error();
@@ -230,8 +237,9 @@ Result<bool> rebuildRoutines(Connection& owner, const Schema& schema, Upgrade up
 
 Result<void> buildAndBackfill(Connection& owner, const Schema& schema, Upgrade upgrade, MigrationReport& report)
 {
+    RebuildLocks locks;
     const Result<bool> rebuilt = retryOnLocks("the rebuild of views and functions", [&] {
-        return rebuildRoutines(owner, schema, upgrade, !report.applied.empty());
+        return rebuildRoutines(owner, schema, upgrade, !report.applied.empty(), locks);
     });
     if (!rebuilt)
         return rebuilt.error();
@@ -256,7 +264,9 @@ Result<void> applyAll(Connection& owner, const Schema& schema, Upgrade upgrade, 
         if (!ready)
             return ready;
         const std::string label = "migration " + std::to_string(migration.version) + " " + std::string(migration.name);
-        const Result<bool> done = retryOnLocks(label, [&] { return applyOne(owner, migration, schema, upgrade); });
+        RebuildLocks locks;
+        const Result<bool> done = retryOnLocks(label,
+                                               [&] { return applyOne(owner, migration, schema, upgrade, locks); });
         if (!done)
             return named(label, done.error());
         if (*done) {

@@ -179,6 +179,44 @@ private Q_SLOTS:
         QCOMPARE(m_database->sql("select tekil.a()"), "2"s);
     }
 
+    void aRebuildEndsBesidePaymentsThatLockInTheOppositeOrder_data()
+    {
+        QTest::addColumn<bool>("writesFirst");
+        QTest::newRow("the table, then the view") << true;
+        QTest::newRow("the view, then the table") << false;
+    }
+    void aRebuildEndsBesidePaymentsThatLockInTheOppositeOrder()
+    {
+        QFETCH(const bool, writesFirst);
+        const std::string view = "create or replace view tekil.seen as select 1;";
+        const std::string trigger = "create or replace trigger quiet before update on tekil.item for each row execute "
+                                    "function suppress_redundant_updates_trigger();";
+        const std::string write = "delete from tekil.item;", read = "select from tekil.seen;";
+        const std::string changed = writesFirst ? view + trigger : trigger + view;
+        const std::string begin = "begin;" + (writesFirst ? write : read);
+        const std::string endAndBegin = (writesFirst ? read : write) + "commit;" + begin;
+        LaterRelease next;
+        QCOMPARE(errorOf(upgradeTo(next.migration(kItems).routine("later/a", view))), ""s);
+        Connection payment
+            = Connection::open(m_database->dsn("tekil_owner"), {.statementTimeoutMs = 0, .lockTimeoutMs = 0}).value();
+        std::string errors = errorOf(payment.exec(begin));
+        auto upgrade = startUpgradeTo(next.routine("later/a", changed));
+        const auto hasEnded = [&] { return upgrade.wait_for(std::chrono::seconds(0)) == std::future_status::ready; };
+        const auto isBlocked = [&] {
+            return m_database->sql("select count(*) from pg_stat_activity where datname = current_database() and "
+                                   "wait_event = 'relation'")
+                   != "0";
+        };
+        // A payment is always half done when the upgrade asks for its lock.
+        for (int round = 0;
+             round < 15 && QTest::qWaitFor([&] { return hasEnded() || isBlocked(); }, kWait) && !hasEnded(); ++round)
+            errors += errorOf(payment.exec(endAndBegin));
+        const bool endedBesidePayments = hasEnded();
+        errors += errorOf(payment.exec("rollback"));
+        QCOMPARE(errors + errorOf(upgrade.get()), ""s);
+        QVERIFY(endedBesidePayments);
+    }
+
     void whatRunningProgramsCallIsKept_data()
     {
         QTest::addColumn<QByteArray>("name");
