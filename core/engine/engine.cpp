@@ -243,6 +243,7 @@ Result<void> Engine::Impl::listenToMerchants()
     serving.limits.connections = roomFor(options.connections);
     serving.limits.connectionsPerAddress = options.connectionsPerAddress;
     serving.tls = options.tls;
+    serving.hasRequestIds = true;
     api.setServesTls(options.tls.has_value());
     auto started = http::Server::start(loop, std::move(serving));
     if (!started)

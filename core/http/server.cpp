@@ -4,6 +4,7 @@
 #include "core/base/check.h"
 #include "core/base/fault.h"
 #include "core/http/problem.h"
+#include "core/http/request_log.h"
 #include "core/http/request_reader.h"
 #include "core/http/wire.h"
 
@@ -97,6 +98,7 @@ struct Server::Impl : std::enable_shared_from_this<Server::Impl> {
 
     std::atomic<bool> draining = false;
     std::atomic<bool> stopping = false;
+    RequestLog requestLog;
     std::atomic<int> inHandler = 0;
     std::atomic<std::uint64_t> accepted = 0, requests = 0, refused = 0, timedOut = 0, evicted = 0, handshakesFailed = 0,
                                acceptFailed = 0;
@@ -157,6 +159,7 @@ private:
     void takeCiphertext(std::string_view bytes);
     void feed(std::string_view bytes);
     void handle();
+    Response identified(Response response, std::string_view request = {}) const;
     void refuse(ProblemType type, std::string_view detail);
     void write(std::string bytes, After after);
     void writeSome();
@@ -174,6 +177,7 @@ private:
     std::unique_ptr<TlsChannel> m_tls;
     std::unique_ptr<RequestReader> m_reader; // while a request comes
     std::string m_pending; // read, but not parsed
+    std::string m_request; // the method and path of the one being handled
     std::string m_out;
     std::size_t m_outDone = 0;
     std::size_t m_drained = 0;
@@ -338,8 +342,9 @@ void Session::takeCiphertext(std::string_view bytes)
         m_server->handshakesFailed.fetch_add(m_phase == Phase::Handshake ? 1 : 0, std::memory_order_relaxed);
         std::string last = m_tls->takeOutput(); // the alert
         if (m_tls->sawPlainHttp())
-            last = responseBytes(problem(ProblemType::RequestInvalid, "This port speaks HTTPS: use https://."),
-                                 Persistence::Close, true);
+            last = responseBytes(
+                identified(problem(ProblemType::RequestInvalid, "This port speaks HTTPS: use https://.")),
+                Persistence::Close, true);
         m_tls.reset();
         return write(std::move(last), After::Linger);
     }
@@ -399,6 +404,7 @@ void Session::handle()
     if (!parseTarget(request.target, request.path, request.query))
         return refuse(ProblemType::RequestInvalid, "The request target is not a path with valid percent escapes.");
     request.remote = textOf(m_remote);
+    m_request.assign(request.method).append(" ").append(request.path);
     enter(Phase::Handling, Clock::duration::zero());
 
     // Server's destructor waits for handlers that it sees here; later ones see that it is stopping.
@@ -412,6 +418,13 @@ void Session::handle()
         m_server->inHandler.notify_all();
 }
 
+Response Session::identified(Response response, std::string_view request) const
+{
+    if (m_server->options.hasRequestIds)
+        m_server->requestLog.identify(response, request);
+    return response;
+}
+
 void Session::answer(Response response)
 {
     if (!headersAreClean(response.headers)) {
@@ -423,7 +436,7 @@ void Session::answer(Response response)
     const Persistence persistence = closes        ? Persistence::Close
                                     : m_oldClient ? Persistence::KeepAliveOldClient
                                                   : Persistence::KeepAlive;
-    std::string bytes = responseBytes(response, persistence, m_withBody);
+    std::string bytes = responseBytes(identified(std::move(response), m_request), persistence, m_withBody);
     asio::dispatch(m_socket.get_executor(), [self = shared_from_this(), bytes = std::move(bytes), closes]() mutable {
         if (self->m_phase == Phase::Handling)
             self->write(std::move(bytes), closes ? After::Linger : After::NextRequest);
@@ -455,7 +468,7 @@ void Session::refuse(ProblemType type, std::string_view detail)
     m_server->refused.fetch_add(1, std::memory_order_relaxed);
     m_reader.reset();
     m_pending = {};
-    write(responseBytes(problem(type, detail), Persistence::Close, true), After::Linger);
+    write(responseBytes(identified(problem(type, detail)), Persistence::Close, true), After::Linger);
 }
 
 void Session::write(std::string bytes, After after)

@@ -67,6 +67,7 @@ struct ServerOptions {
     Handler handler;
     ServerLimits limits = {};
     std::optional<TlsFiles> tls = {}; // HTTPS only
+    bool hasRequestIds = false; // see RequestLog
 };
 
 struct ServerCounts {
