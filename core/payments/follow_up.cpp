@@ -7,7 +7,7 @@ db::Arguments FollowUp::arguments() const
     const auto* refund = std::get_if<RefundRequest>(&request);
     db::Arguments item;
     item.set("merchant", merchantId).set("payment", paymentId).set("key", key).set("is_refund", refund != nullptr);
-    item.set("reason", refund ? refund->reason : std::nullopt);
+    item.set("reason", refund ? refund->reason : std::nullopt).set("is_full", refund != nullptr && !refund->amountText);
     return item.set("metadata", refund ? refund->metadata : std::nullopt);
 }
 
@@ -24,7 +24,9 @@ std::variant<operations::Submission, operations::Response> FollowUp::resolve(con
         Invoice,
         IsNumber,
         Earlier,
-        ItsAmount
+        ItsAmount,
+        Refundable,
+        IsKeyUsed
     };
     if (!rows.boolean(row, IsAllowed))
         return refused(ErrorCode::Forbidden,
@@ -33,15 +35,22 @@ std::variant<operations::Submission, operations::Response> FollowUp::resolve(con
         return refused(ErrorCode::NotFound, "this merchant has no such payment");
     const auto* refund = std::get_if<RefundRequest>(&request);
     const auto currency = Currency::fromCode(rows.text(row, Code));
-    const auto amount = !currency ? currency.error()
-                        : refund  ? amountOf(*refund, *currency)
-                                  : amountOf(std::get<StepRequest>(request), Money(rows.int64(row, Amount), *currency));
+    if (!currency)
+        return Response{.error = currency.error()};
+    const bool isFull = refund != nullptr && !refund->amountText;
+    const std::int64_t refundable = rows.optionalInt64(row, Refundable).value_or(0);
+    const Money whole(refundable > 0 ? refundable : rows.int64(row, Amount), *currency);
+    const auto amount = std::visit([&whole](const auto& each) { return amountOf(each, whole); }, request);
     if (!amount)
         return Response{.error = amount.error()};
     if (const auto earlier = rows.optionalUuid(row, Earlier)) {
-        const bool isSame = rows.optionalInt64(row, ItsAmount) == amount->minor();
+        const bool isSame = !rows.isNull(row, ItsAmount) && (isFull || rows.int64(row, ItsAmount) == amount->minor());
         return Response{.kind = isSame ? Response::Kind::Expired : Response::Kind::Mismatch, .operationId = *earlier};
     }
+    if (isFull && refundable <= 0 && !rows.boolean(row, IsKeyUsed))
+        return rows.isNull(row, Refundable)
+                   ? refused(ErrorCode::NotRefundable, "only a Completed payment can be refunded")
+                   : refused(ErrorCode::RefundExceeds, "nothing is left to refund, counting open refunds and disputes");
     return operations::Submission{
         .merchantId = merchantId,
         .key = key,

@@ -185,18 +185,23 @@ Sha256 canonicalHash(const PaymentRequest& request)
 
 Result<RefundRequest> readRefundRequest(std::string_view body)
 {
-    constexpr std::array<std::string_view, 1> kRequired{"amount"};
-    constexpr std::array<std::string_view, 3> kOptional{"currency", "reason", "metadata"};
-    const auto json = readObject(body, "a refund", kRequired, kOptional);
+    constexpr std::array<std::string_view, 4> kOptional{"amount", "currency", "reason", "metadata"};
+    const auto json = readObject(body, "a refund", {}, kOptional);
     if (!json)
         return json.error();
     const JsonValue* amount = json->find("amount");
-    if (!amount->isNumber() && !amount->isString())
+    // An amount that got lost in the merchant's code must not refund everything. readObject() drops a null one.
+    if (amount ? !amount->isNumber() && !amount->isString() : parseJson(body)->find("amount") != nullptr)
         return wrong("amount", "must be a number or a decimal string, in major units");
+    if (!amount && json->find("currency"))
+        return wrong("amount", "is missing; for a full refund, omit currency too");
     auto metadata = readMetadata(json->at("metadata"));
     if (!metadata)
         return metadata.error();
-    RefundRequest request{.amountText = amount->text, .currency = {}, .reason = {}, .metadata = *std::move(metadata)};
+    RefundRequest request{.amountText = amount ? std::optional(amount->text) : std::nullopt,
+                          .currency = {},
+                          .reason = {},
+                          .metadata = *std::move(metadata)};
     if (const JsonValue* currency = json->find("currency")) {
         if (!currency->isString())
             return wrong("currency", "must be a string: an ISO 4217 code such as \"TRY\"");
@@ -211,12 +216,13 @@ Result<RefundRequest> readRefundRequest(std::string_view body)
     return request;
 }
 
-Result<Money> amountOf(const RefundRequest& request, Currency currencyOfPayment)
+Result<Money> amountOf(const RefundRequest& request, Money refundable)
 {
+    const Currency currencyOfPayment = refundable.currency();
     if (request.currency && *request.currency != currencyOfPayment.code())
         return wrong("currency", "the payment is in " + std::string(currencyOfPayment.code()),
                      ErrorCode::CurrencyInvalid);
-    return readMinor(request.amountText, currencyOfPayment);
+    return request.amountText ? readMinor(*request.amountText, currencyOfPayment) : refundable;
 }
 
 Sha256 canonicalHash(const RefundRequest& request, std::string_view paymentId, Money amount)
@@ -226,7 +232,7 @@ Sha256 canonicalHash(const RefundRequest& request, std::string_view paymentId, M
     encoder.field('v', "1");
     encoder.field('k', "refund");
     encoder.field('o', paymentId);
-    encoder.field('m', std::to_string(amount.minor()));
+    encoder.field('m', request.amountText ? std::to_string(amount.minor()) : "all");
     encoder.optionalField('c', request.currency);
     encoder.optionalField('r', request.reason);
     encoder.optionalField('x', request.metadata);
@@ -258,8 +264,7 @@ Result<StepRequest> readStepRequest(std::string_view body, OperationKind kind)
 
 Result<Money> amountOf(const StepRequest& request, Money ofPayment)
 {
-    const RefundRequest part{request.amountText.value_or(ofPayment.decimal()), request.currency, {}};
-    return amountOf(part, ofPayment.currency());
+    return amountOf(RefundRequest{request.amountText, request.currency, {}}, ofPayment);
 }
 
 Sha256 canonicalHash(const StepRequest& request, std::string_view paymentId, Money amount)

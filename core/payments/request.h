@@ -22,7 +22,7 @@ Sha256 canonicalHash(const PaymentRequest& request);
 
 // What a merchant sent to have a part of a payment given back. Its amount is read once its payment's currency is known.
 struct RefundRequest {
-    std::string amountText;
+    std::optional<std::string> amountText; // nothing: all that is refundable
     std::optional<std::string> currency; // must be the payment's
     std::optional<std::string> reason; // up to 500 characters
     std::optional<std::string> metadata = {}; // canonical JSON
@@ -31,8 +31,9 @@ struct RefundRequest {
 // As readPaymentRequest.
 Result<RefundRequest> readRefundRequest(std::string_view body);
 // AmountInvalid, AmountOverflow; CurrencyInvalid: it named another currency than its payment's.
-Result<Money> amountOf(const RefundRequest& request, Currency currencyOfPayment);
+Result<Money> amountOf(const RefundRequest& request, Money refundable);
 // The kind of operation and its target are in it, so that a key used for something else does not fit.
+// A full refund's amount is not, because a retry finds less left.
 Sha256 canonicalHash(const RefundRequest& request, std::string_view paymentId, Money amount);
 
 // A capture or a cancellation. Without an amount, it is about the whole payment.

@@ -24,14 +24,14 @@ std::string read(std::string_view body, const char* code = "TRY")
     const auto request = readRefundRequest(body);
     if (!request)
         return std::string(nameOf(request.error().code));
-    const auto amount = amountOf(*request, currency(code));
+    const auto amount = amountOf(*request, Money(777, currency(code)));
     return amount ? std::to_string(amount->minor()) : std::string(nameOf(amount.error().code));
 }
 
 Sha256 hashOf(std::string_view body, std::string_view payment = kPayment)
 {
     const RefundRequest request = readRefundRequest(body).value();
-    return canonicalHash(request, payment, amountOf(request, currency("TRY")).value());
+    return canonicalHash(request, payment, amountOf(request, Money(777, currency("TRY"))).value());
 }
 
 class RefundRequestTest : public QObject {
@@ -39,6 +39,14 @@ class RefundRequestTest : public QObject {
 
 private Q_SLOTS:
     void amountsAreReadInThePaymentsCurrency();
+    void withoutAnAmountItRefundsWhatIsLeft()
+    {
+        QCOMPARE(read("{}"), "777");
+        QCOMPARE(read(R"({"reason":"returned"})"), "777");
+        QVERIFY(read(R"({"amount":""})") != "777");
+        QVERIFY(hashOf("{}") != hashOf(R"({"amount":7.77})"));
+        QVERIFY(hashOf("{}") == canonicalHash(RefundRequest(), kPayment, Money(1, currency("TRY"))));
+    }
     void badInputIsRefused();
     void equalFormsHaveOneFingerprint();
     void everyMemberAndTheTargetChangeTheFingerprint();
@@ -57,7 +65,7 @@ void RefundRequestTest::amountsAreReadInThePaymentsCurrency()
 void RefundRequestTest::badInputIsRefused()
 {
     for (const char* body :
-         {"", "[]", "{}", "null", R"({"amount":null})", R"({"amount":true})", R"({"amount":[1]})",
+         {"", "[]", R"({"currency":"TRY"})", "null", R"({"amount":null})", R"({"amount":true})", R"({"amount":[1]})",
           R"({"amount":1,"amount":1})", R"({"amount":1,"invoiceId":1})", R"({"amount":1,"reason":""})",
           R"({"amount":1,"reason":1})", R"({"amount":1,"currency":1})"})
         QCOMPARE(read(body), std::string("request-invalid"));
