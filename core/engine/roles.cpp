@@ -7,6 +7,7 @@
 #include "core/engine/settlement_fetcher.h"
 #include "core/engine/settlement_folders.h"
 #include "core/messages/brokers.h"
+#include "core/messages/event_retention.h"
 #include "core/messages/postgres_broker.h"
 #include "core/messages/relay.h"
 #include "core/messages/webhook_sender.h"
@@ -157,7 +158,8 @@ void addRetention(const RoleContext& context, jobs::TaskGroup& tasks)
 {
     tasks.add(every(5s, "retention", context, [](db::Connection& connection) -> Result<jobs::NextRun> {
         jobs::NextRun next;
-        for (const auto purge : {payments::expireKeys, payments::purgeBodies, messages::purgeInbox}) {
+        for (const auto purge :
+             {payments::expireKeys, payments::purgeBodies, messages::purgeInbox, messages::purgeEvents}) {
             auto again = purge(connection);
             if (!again)
                 return again;

@@ -29,7 +29,19 @@ constexpr auto kPoll = 200ms;
 constexpr std::int64_t kGone = 410;
 
 // Of messages.take_webhooks.
-enum Column : std::uint8_t { Payment, Sequence, Number, Merchant, Revision, Id, Body, Url, AllowPrivate, Secrets };
+enum Column : std::uint8_t {
+    Payment,
+    Sequence,
+    Number,
+    Merchant,
+    Revision,
+    Id,
+    Body,
+    Url,
+    AllowPrivate,
+    Secrets,
+    IsFailing
+};
 
 // Hexadecimal, separated by spaces. Those that the key cannot decrypt are left out.
 std::vector<std::string> readSecrets(std::string_view text, const std::optional<SecretsKey>& key)
@@ -114,7 +126,8 @@ Result<void> WebhookSender::startDue(db::Connection& connection)
             .sequence = static_cast<std::int32_t>(rows->int64(row, Sequence)),
             .number = static_cast<std::int32_t>(rows->int64(row, Number)),
             .merchantId = rows->int64(row, Merchant),
-            .endpointRevision = rows->int64(row, Revision)};
+            .endpointRevision = rows->int64(row, Revision),
+            .wasEndpointFailing = rows->boolean(row, IsFailing)};
     const auto earned = std::exchange(m_extraPlaces, {}); // an idle endpoint keeps none
     for (const auto& [ticket, attempt] : m_attempts)
         if (const auto found = earned.find(attempt.merchantId); found != earned.end())
@@ -140,6 +153,28 @@ Result<void> WebhookSender::disableGoneEndpoints(db::Connection& connection) con
     return {};
 }
 
+// Stores each endpoint's latest error, or its recovery. A healthy endpoint costs no statement.
+Result<void> WebhookSender::noteErrors(db::Connection& connection) const
+{
+    std::map<std::int64_t, const WebhookResult*> latest;
+    for (const WebhookResult& result : m_finished)
+        if (const Attempt& attempt = m_attempts.at(result.ticket); result.error)
+            latest[attempt.merchantId] = &result;
+        else if (attempt.wasEndpointFailing)
+            latest.emplace(attempt.merchantId, &result);
+    for (const auto& [merchant, result] : latest) {
+        const Attempt& attempt = m_attempts.at(result->ticket);
+        const auto changed = connection.run(
+            sql::messages::noteWebhookError,
+            db::Params().add(merchant).add(attempt.endpointRevision).add(result->error));
+        if (!changed)
+            return changed.error();
+        if (const auto& error = result->error; error && changed->count() > 0 && !attempt.wasEndpointFailing)
+            spdlog::warn("webhooks to {} are failing: {}", changed->text(0, 0), *error);
+    }
+    return {};
+}
+
 Result<void> WebhookSender::record(db::Connection& connection)
 {
     if (m_finished.empty())
@@ -153,6 +188,8 @@ Result<void> WebhookSender::record(db::Connection& connection)
     }
     if (fault::at(fault::WebhookRecordBefore))
         return fault::away();
+    if (auto noted = noteErrors(connection); !noted)
+        return noted;
     if (auto disabled = disableGoneEndpoints(connection); !disabled)
         return disabled;
     const auto parked = db::runBatch(connection, sql::messages::recordWebhooks, items);

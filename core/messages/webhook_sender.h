@@ -29,10 +29,12 @@ private:
         std::int32_t number = 0;
         std::int64_t merchantId = 0;
         std::int64_t endpointRevision = 0;
+        bool wasEndpointFailing = false;
     };
 
     Result<void> startDue(db::Connection& connection);
     Result<void> disableGoneEndpoints(db::Connection& connection) const;
+    Result<void> noteErrors(db::Connection& connection) const;
     Result<void> record(db::Connection& connection);
 
     const Uuid m_instance;

@@ -1,7 +1,7 @@
 -- Records webhook attempts in their payments' timelines. One without an error is delivered. A failed one is retried after 2,
 -- 4, 8 s and so on, up to four hours and less up to a fifth at random, or parked; unless another attempt has begun since.
 -- It waits at least its Retry-After (:retry_after, in seconds). After a 410 it stays due, for when its endpoint is enabled again.
--- Returns the parked ones.
+-- A test event has one attempt. Returns the parked ones.
 -- parameters: payment[] sequence[] attempt[] http_status[] error[] instance retry_after[]
 with input as (
     select i.*, r.ctid from unnest(:payment::uuid[], :sequence::int[], :attempt::int[], :http_status::int[], :error::text[],
@@ -11,8 +11,12 @@ with input as (
                           where x.operation_id = i.operation_id and x.sequence = i.sequence offset 0) r),
 delivered as (
     delete from tekil.webhook_delivery d using input i
-     where i.error is null and d.ctid = i.ctid
+     where (i.error is null or d.kind = 'WebhookTest') and d.ctid = i.ctid
     returning i.*, d.kind, d.body, 'delivered'::text as outcome, null::timestamptz as next_at),
+tested as (
+    update tekil.merchant_event e set test_result = jsonb_strip_nulls(jsonb_build_object('attempt', d.attempt, 'error', d.error))
+      from delivered d cross join lateral (select x.ctid from tekil.merchant_event x where x.operation_id = d.operation_id offset 0) r
+     where d.kind = 'WebhookTest' and e.ctid = r.ctid),
 failed as (
     update tekil.webhook_delivery d
        set last_error = i.error, state = case when d.retry_until <= now() and i.http_status is distinct from 410 then 'parked' else
@@ -21,7 +25,7 @@ failed as (
                           else greatest(now() + make_interval(secs => i.retry_after), least(d.retry_until,
                               now() + make_interval(secs => least(2 ^ least(d.tries, 14), 14400) * (1 - random() / 5)))) end
       from input i
-     where i.error is not null and d.ctid = i.ctid and d.tries = i.attempt
+     where i.error is not null and d.ctid = i.ctid and d.tries = i.attempt and d.kind <> 'WebhookTest'
     returning i.*, d.kind, d.body, case d.state when 'parked' then 'parked' else 'failed' end as outcome,
               case when d.state = 'pending' and i.http_status is distinct from 410 then d.next_at end as next_at),
 events as (

@@ -1,7 +1,7 @@
 -- needs: compact/capture_json compact/store_responses payments/payment_json ledger/charge_posting posting/post
 -- The finish of ordinary charges, whose first attempt the provider has captured in its response to the engine that accepted them.
 -- They stay compact. Returns those that it has completed; tekil.finish_operations takes the others, and gives the same result for
--- these. Unless `announce` is set, only a merchant with a webhook gets a message.
+-- these. Unless `announce` is set, only a merchant that uses events gets a message.
 -- Locks: records and then accounts in key order; a record's lock guards its payment.
 create or replace function tekil.complete_charges(operation_ids uuid[], references_ text[], http_statuses int[], answers text[], instance uuid,
     announce boolean)
@@ -49,7 +49,8 @@ begin
     referenced as (
         insert into tekil.compact_reference (operation_id, provider_reference) select p.operation_id, p.provider_reference from paid p)
     select array_agg(p.operation_id), array_agg(p.body), array_agg(p.arrival) filter (where p.end_event is null),
-           array_agg(p.operation_id) filter (where announce or (select true from tekil.webhook_endpoint w where w.merchant_id = p.merchant_id)),
+           array_agg(p.operation_id) filter (where announce or (select true from tekil.webhook_endpoint w where w.merchant_id = p.merchant_id)
+                                                or p.merchant_id = any (array(select s.merchant_id from tekil.event_subscription s))),
            array_agg(row (p.operation_id, 'charge', p.operation_id, null, posted_by)::tekil.transaction_row),
            array(select row (x.operation_id, e.part, e.line, e.account_id, e.amount_minor, x.currency, null)::tekil.effect_row
                    from paid x, tekil.charge_posting(x.source, x.account_id, x.collection_account_id, x.amount_minor, x.amount_minor, x.currency) e)

@@ -71,6 +71,7 @@ begin
        and lower(substring(e.body from '"operationId"\s*:\s*"([0-9A-Fa-f-]{36})"')) in (select unnest(operations)::text);
 
     update tekil.outbox_message m set body = tekil.without_texts(m.body) where m.operation_id = any (announced) and m.body <> tekil.without_texts(m.body);
+    update tekil.merchant_event m set body = tekil.without_texts(m.body) where m.operation_id = any (announced) and m.body <> tekil.without_texts(m.body);
     update tekil.webhook_delivery m set body = tekil.without_texts(m.body) where m.operation_id = any (announced) and m.body <> tekil.without_texts(m.body);
     update tekil.queue_message m set body = tekil.without_texts(m.body) where m.operation_id = any (announced) and m.body <> tekil.without_texts(m.body);
 

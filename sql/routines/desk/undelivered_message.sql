@@ -2,7 +2,7 @@
 -- The id and the type repeat tekil.message_id and tekil.message_type, which operators' logins may not execute.
 create or replace view tekil.undelivered_message as
 select m.stage, m.message_id, m.operation_id, m.sequence,
-       lower(regexp_replace(m.kind, '^(Payment|Refund|Dispute|Withdrawal)', '\1.') collate "C") as type,
+       lower(regexp_replace(m.kind, '^(Payment|Refund|Dispute|Withdrawal|Webhook)', '\1.') collate "C") as type,
        m.state, m.tries, m.next_at, m.retry_until, m.last_error, m.created_at, m.body
   from (select 'outbox' as stage, (o.operation_id::text || '_' || o.sequence::text || '_' || o.kind
                    || case when starts_with(o.kind, 'Refund')

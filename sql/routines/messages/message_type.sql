@@ -3,6 +3,7 @@ create or replace function tekil.message_type(kind text) returns text
     language sql immutable parallel safe
     return case when kind = 'PaymentCaptureFailed' then 'payment.capture_failed'
                 when kind = 'PaymentCancellationFailed' then 'payment.cancellation_failed'
+                when kind = 'WebhookTest' then 'webhook.test'
                 when starts_with(kind, 'Payment') then 'payment.' || lower(substr(kind, 8) collate "C")
                 when starts_with(kind, 'Dispute') then 'dispute.' || lower(substr(kind, 8) collate "C")
                 when starts_with(kind, 'Withdrawal') then 'withdrawal.' || lower(substr(kind, 11) collate "C")

@@ -25,7 +25,8 @@ begin
     end if;
     if new_url is not null then
         insert into tekil.webhook_endpoint as e (merchant_id, url, allow_private) values (id, new_url, allows_private)
-        on conflict (merchant_id) do update set url = excluded.url, allow_private = excluded.allow_private, revision = e.revision + 1;
+        on conflict (merchant_id) do update set url = excluded.url, allow_private = excluded.allow_private, revision = e.revision + 1,
+                                                last_error = null, failing_since = null, test_position = null;
         -- Anything due within 30 s may be in flight.
         update tekil.webhook_delivery d set next_at = clock_timestamp()
          where d.merchant_id = id and d.state = 'pending' and d.next_at > clock_timestamp() + interval '30 seconds';

@@ -146,6 +146,23 @@ private Q_SLOTS:
         QVERIFY(hooks.timeline().ends_with("parked 503"));
     }
 
+    void downtimeUsesUpNoRetries()
+    {
+        Webhooks hooks;
+        WebhookReceiver receiver;
+        receiver.respondWith(503, "Retry-After: 3600\r\n");
+        hooks.set(receiver.url());
+        hooks.complete();
+        hooks.drain();
+        QVERIFY(hooks.sendUntilAttempts(1));
+        hooks.sql("update tekil.webhook_delivery set next_at = next_at - interval '1000 h', retry_until = retry_until "
+                  "- interval '1000 h'");
+        QVERIFY(hooks.sendUntilAttempts(2));
+        QCOMPARE(hooks.sql("select state || ' ' || round(extract(epoch from retry_until - now()) / 3600) from "
+                           "tekil.webhook_delivery"),
+                 "pending 71");
+    }
+
     void aRetryWaitsForRetryAfter_data()
     {
         QTest::addColumn<QString>("header");
