@@ -1,6 +1,7 @@
 #include "app/daemon/setup_commands.h"
 
 #include "app/daemon/admin_support.h"
+#include "app/daemon/delivery_commands.h"
 #include "app/daemon/setup_support.h"
 #include "core/base/api_key.h"
 #include "core/base/digest.h"
@@ -23,7 +24,7 @@ namespace {
 constexpr std::size_t kSecretBytes = 32;
 
 // A value of "none" clears a setting that may be empty.
-enum class Type : std::uint8_t { Text, TextOrNone, Number, NumberOrNone, Duration, Statuses, Flag };
+enum class Type : std::uint8_t { Text, TextOrNone, Number, NumberOrNone, Duration, Statuses, Flag, OnOrOff };
 
 Result<std::string> numberOf(const std::string& text)
 {
@@ -36,6 +37,8 @@ Result<std::string> numberOf(const std::string& text)
 
 Result<std::string> jsonOf(Type type, const std::string& text)
 {
+    if (type == Type::OnOrOff)
+        return std::string(text == "on" ? "true" : "false");
     if (text == "none" && type != Type::Text && type != Type::Number && type != Type::Duration)
         return std::string(type == Type::Statuses ? "[]" : "null");
     if (type == Type::Number || type == Type::NumberOrNone)
@@ -147,7 +150,8 @@ public:
             const auto cell = db::readCell(owner);
             if (!cell)
                 return cell.error();
-            m_report = {"apiKey", newApiKey(*cell), "new API key"};
+            m_report = {"apiKey", newApiKey(*cell),
+                        m_change == "rotate_read_key" ? "new read-only API key" : "new API key"};
             const Sha256 hash = sha256(m_report.secret);
             change.secret.assign(hash.begin(), hash.end());
             return {};
@@ -273,6 +277,8 @@ void addMerchantCommands(const Noun& merchant)
     set->field("--limit", "limit", Type::TextOrNone, "The largest payment, in major units, or none");
     set->field("--rate", "rate", Type::NumberOrNone, "Requests per second, or none");
     set->field("--api-version", "apiVersion", Type::Number, "The version of the merchant API: 1 or 2");
+    set->field("--events", "events", Type::OnOrOff, "Keeps events for GET /events even without a webhook")
+        ->check(CLI::IsMember({"on", "off"}));
     set->finish();
     const auto withdrawals = merchant.add("withdrawals", "set",
                                           "Allows or forbids withdrawals, and sets their limits.");
@@ -290,12 +296,20 @@ void addMerchantCommands(const Noun& merchant)
     const auto rotate = merchant.add("rotate-key", "rotate_key", "Creates a new API key and shows it once.");
     rotate->field("--overlap", "overlapMs", Type::Duration, "How long earlier keys still work; 0 revokes them now",
                   "24h");
+    rotate->command()->add_flag_callback(
+        "--read-only", [command = rotate.get()] { command->setChange("rotate_read_key"); },
+        "Creates or replaces the read-only key instead");
     rotate->createsApiKey();
     rotate->finish();
     const auto revoke = merchant.add("revoke-key", "revoke_old_keys", "Ends the overlap of earlier API keys now.");
     revoke->command()->add_flag_callback(
         "--all", [command = revoke.get()] { command->setChange("revoke_all_keys"); },
-        "Also revokes the current key; rotate-key then creates a new one");
+        "Also revokes the current keys; rotate-key then creates a new one");
+    revoke->command()
+        ->add_flag_callback(
+            "--read-only", [command = revoke.get()] { command->setChange("revoke_read_keys"); },
+            "Revokes the read-only keys instead")
+        ->excludes("--all");
     revoke->finish();
     const auto revokeGrant = merchant.add("revoke-grant", "revoke_grant",
                                           "Stops a merchant from debiting an account or using a provider.");
@@ -453,10 +467,10 @@ void addSetupCommands(CLI::App& admin, const CommandContext& context)
     addOperatorCommands({admin.get_subcommand("operator"), context});
     addLimitCommands(
         {admin.add_subcommand("limit", "Approval limits and alarm thresholds.")->require_subcommand(1), context});
-    Noun{admin.add_subcommand("webhook", "Lists webhooks. To change one, use admin merchant webhook.")
-             ->require_subcommand(1),
-         context}
-        .addList();
+    CLI::App* webhook = admin.add_subcommand(
+        "webhook", "Lists, tests and resends webhooks. To change one, use admin merchant webhook.");
+    Noun{webhook->require_subcommand(1), context}.addList();
+    addDeliveryCommands(*webhook, context);
 }
 
 } // namespace tekil::daemon

@@ -69,7 +69,7 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
          {"name", "providerKind", "disabled", "capability", "features", "apiSecret", "timeoutMs", "profile", "url",
           "paymentMethods"}},
         {"fetch", {"name", "fetchStatus", "fetchFrom", "fetchedAt", "fetchFailedAt", "fetchError", "fetchErrorDetail"}},
-        {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl"}},
+        {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl", "failingSince", "lastError"}},
         {"channel",
          {"name", "channelKind", "channelUrl", "mailTo", "unsent", "lastSentAt", "failingSince", "lastError"}},
         {"operator", {"login", "role", "disabled", "external", "hasLogin"}},

@@ -5,10 +5,17 @@
 #include "core/base/json.h"
 #include "core/messages/webhook_client.h"
 #include "core/messages/webhook_endpoints.h"
+#include "core/url/url.h"
 
 namespace tekil::daemon {
 
 namespace {
+
+bool isLocalhost(const std::string& text)
+{
+    const auto parts = url::parse(text, url::Mode::Request);
+    return parts && ("." + parts->host).ends_with(".localhost");
+}
 
 int removeWebhook(const TargetOptions& target, const std::string& merchant, bool json)
 {
@@ -34,6 +41,8 @@ int setWebhook(const TargetOptions& target, const AdminOptions& options, bool js
     if (webhook.url)
         if (const auto checked = messages::checkWebhookUrl(*webhook.url, webhook.allowPrivate); !checked)
             return usage(checked.error().detail);
+    if (webhook.url && !webhook.allowPrivate && isLocalhost(*webhook.url))
+        std::fputs("tekild: warning: nothing is delivered to localhost without --allow-private\n", stderr);
     const auto overlap = webhook.overlap == "0" || webhook.overlap == "0s" ? std::chrono::milliseconds(0)
                                                                            : readDuration(webhook.overlap);
     if (!overlap)

@@ -73,7 +73,7 @@ void MerchantDirectory::read(const Sha256& hash, OnMerchant onMerchant)
             entry.readAt = bootTime();
             entry.known = rows->count() == 1;
             if (entry.known) {
-                entry.merchant = {rows->int64(0, 1), std::string(rows->text(0, 2))};
+                entry.merchant = {rows->int64(0, 1), std::string(rows->text(0, 2)), rows->boolean(0, 5)};
                 entry.disabled = rows->boolean(0, 3);
                 entry.ratePerSecond = rows->int64(0, 4);
             }

@@ -18,6 +18,7 @@ namespace tekil::api {
 struct Merchant {
     std::int64_t id = 0;
     std::string name;
+    bool isReadOnly = false; // its API key is
 };
 // Forbidden: no such key, or the merchant is disabled. RateLimited, with the time until the next request is taken.
 // DatabaseUnavailable and its kind.

@@ -11620,6 +11620,22 @@
         <source>Remove notification channel</source>
         <translation>Bildirim kanalını kaldır</translation>
     </message>
+    <message>
+        <source>New read-only key</source>
+        <translation>Yeni salt okunur anahtar</translation>
+    </message>
+    <message>
+        <source>Revoke read-only keys</source>
+        <translation>Salt okunur anahtarları iptal et</translation>
+    </message>
+    <message>
+        <source>Send test event</source>
+        <translation>Deneme olayı gönder</translation>
+    </message>
+    <message>
+        <source>Resend events</source>
+        <translation>Olayları yeniden gönder</translation>
+    </message>
 </context>
 <context>
     <name>SetupColumns</name>
@@ -12719,6 +12735,30 @@
         <source>This is a merchant&apos;s fallback provider, so it needs checkouts. Remove that fallback first.</source>
         <translation>Bu, bir işyerinin yedek sağlayıcısıdır ve ödeme sayfası sunmalıdır. Önce yedek sağlayıcı ayarını kaldırın.</translation>
     </message>
+    <message>
+        <source>Read-only key</source>
+        <translation>Salt okunur anahtar</translation>
+    </message>
+    <message>
+        <source>Read-only key created</source>
+        <translation>Salt okunur anahtar tarihi</translation>
+    </message>
+    <message>
+        <source>Keep events without a webhook</source>
+        <translation>Webhook olmadan da olayları sakla</translation>
+    </message>
+    <message>
+        <source>Event ID</source>
+        <translation>Olay kimliği</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <translation>Gönderim</translation>
+    </message>
+    <message>
+        <source>The merchant has no such event in the last 30 days.</source>
+        <translation>İşyerinin son 30 günde böyle bir olayı yok.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -13073,6 +13113,34 @@
     <message>
         <source>Who owns the money at this provider. Earlier postings do not change.</source>
         <translation>Bu sağlayıcıdaki paranın kime ait olduğu. Önceki kayıtlar değişmez.</translation>
+    </message>
+    <message>
+        <source>New read-only key…</source>
+        <translation>Yeni salt okunur anahtar…</translation>
+    </message>
+    <message>
+        <source>The key can read everything but move no money. It is shown once, and replaces any earlier read-only key.</source>
+        <translation>Bu anahtar her şeyi okuyabilir, ancak para hareketi yapamaz. Bir kez gösterilir ve önceki salt okunur anahtarın yerini alır.</translation>
+    </message>
+    <message>
+        <source>Revoke read-only keys…</source>
+        <translation>Salt okunur anahtarları iptal et…</translation>
+    </message>
+    <message>
+        <source>The full API key keeps working.</source>
+        <translation>Tam yetkili API anahtarı çalışmaya devam eder.</translation>
+    </message>
+    <message>
+        <source>An engine sends a test event. The result appears in the list.</source>
+        <translation>Bir motor deneme olayı gönderir. Sonuç listede görünür.</translation>
+    </message>
+    <message>
+        <source>Resend events…</source>
+        <translation>Olayları yeniden gönder…</translation>
+    </message>
+    <message>
+        <source>All undelivered events are retried now, including parked ones.</source>
+        <translation>Askıdakiler dahil, iletilmemiş tüm olaylar şimdi yeniden denenir.</translation>
     </message>
 </context>
 <context>
@@ -20409,6 +20477,10 @@
     <message>
         <source>Fetch requested.</source>
         <translation>Veri çekme istendi.</translation>
+    </message>
+    <message>
+        <source>Events queued.</source>
+        <translation>Olaylar kuyruğa alındı.</translation>
     </message>
 </context>
 <context>

@@ -118,12 +118,12 @@ QVector<QVariant> channelCells(const SetupEntry& entry)
 
 QVector<Column> webhookColumns()
 {
-    return {column(u"merchant"_s, 160), statusColumn(), column(u"webhookUrl"_s, 400)};
+    return {column(u"merchant"_s, 160), statusColumn(), column(u"connection"_s, 150), column(u"webhookUrl"_s, 280)};
 }
 
 QVector<QVariant> webhookCells(const SetupEntry& entry)
 {
-    return {entry.id, statusCell(entry), cell(entry, u"webhookUrl"_s)};
+    return {entry.id, statusCell(entry), cell(entry, u"connection"_s), cell(entry, u"webhookUrl"_s)};
 }
 
 } // namespace tekil::ui::setup

@@ -57,6 +57,11 @@ bool hasOldKey(const QJsonObject& settings)
     return settings[u"oldKeyExpiresAt"_s].isString();
 }
 
+bool hasReadKey(const QJsonObject& settings)
+{
+    return settings[u"readKeyCreatedAt"_s].isString();
+}
+
 bool hasOwnPassword(const QJsonObject& settings)
 {
     return !settings[u"external"_s].toBool();
@@ -74,7 +79,7 @@ SetupNoun merchants()
         merchantCells,
         ids("provider fallbackProvider providers defaultAccountId accountIds doubtfulAccountIds limit rate refunds "
             "withdrawals settledOnly approveAbove dailyLimit apiVersion "
-            "keyCreatedAt oldKeyExpiresAt"),
+            "events keyCreatedAt readKeyCreatedAt oldKeyExpiresAt"),
         {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
           Texts::tr("The merchant gets an API key, which is shown once."),
           ids("name provider defaultAccountId allowForeignAccount limit rate refunds withdrawals settledOnly "
@@ -87,10 +92,23 @@ SetupNoun merchants()
           Texts::tr("Edit…"),
           {},
           ids("provider fallbackProvider defaultAccountId allowForeignAccount limit rate refunds withdrawals "
-              "settledOnly approveAbove dailyLimit apiVersion")},
+              "settledOnly approveAbove dailyLimit apiVersion events")},
          {u"rotate"_s, kind, u"rotate_key"_s, Approval, Texts::tr("Rotate API key…"),
           Texts::tr("The new key is shown once. If the current key has leaked, revoke all keys first."),
           ids("overlapMs"), SecretKind::ApiKey},
+         {u"rotateRead"_s, kind, u"rotate_read_key"_s, Approval, Texts::tr("New read-only key…"),
+          Texts::tr("The key can read everything but move no money. It is shown once, and replaces any earlier "
+                    "read-only key."),
+          ids("overlapMs"), SecretKind::ApiKey},
+         {u"revokeRead"_s,
+          kind,
+          u"revoke_read_keys"_s,
+          Immediate,
+          Texts::tr("Revoke read-only keys…"),
+          Texts::tr("The full API key keeps working."),
+          {},
+          SecretKind::None,
+          hasReadKey},
          {u"revokeOld"_s,
           kind,
           u"revoke_old_keys"_s,
@@ -296,10 +314,15 @@ SetupNoun webhooks()
             Texts::tr("Add one to notify a merchant of its payments and refunds."),
             webhookColumns,
             webhookCells,
-            ids("webhookUrl allowPrivate signingSecret secretCreatedAt oldSecretExpiresAt"),
+            ids("webhookUrl allowPrivate signingSecret secretCreatedAt oldSecretExpiresAt failingSince lastError "
+                "connection connectionDetail connectionTestedAt"),
             {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"), Texts::tr("The signing secret is shown once."),
               ids("merchant webhookUrl allowPrivate"), SecretKind::WebhookSecret},
              {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"), {}, ids("webhookUrl allowPrivate")},
+             {u"test"_s, kind, u"test"_s, Immediate, Texts::tr("Test…"),
+              Texts::tr("An engine sends a test event. The result appears in the list.")},
+             {u"resend"_s, kind, u"resend"_s, Immediate, Texts::tr("Resend events…"),
+              Texts::tr("All undelivered events are retried now, including parked ones.")},
              {u"rotate"_s, kind, u"rotate_secret"_s, Approval, Texts::tr("Rotate signing secret…"),
               Texts::tr("During the overlap, each webhook carries both signatures."), ids("overlapMs"),
               SecretKind::WebhookSecret},

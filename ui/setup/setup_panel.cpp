@@ -180,6 +180,8 @@ void SetupPanel::trigger(const QString& id)
             showResult(MessageBand::Kind::Pending, tr("Approval requested."), tr("Follow it under Approvals."));
         else if (id == u"fetch"_s)
             showResult(MessageBand::Kind::Quiet, tr("Fetch requested."));
+        else if (id == u"resend"_s)
+            showResult(MessageBand::Kind::Quiet, tr("Events queued."));
         else if (id == u"test"_s)
             showResult(MessageBand::Kind::Quiet, tr("Connection test requested."));
         else

@@ -34,6 +34,8 @@ begin
                disabled = case action when 'disable' then true when 'enable' then false else m.disabled end
          where m.merchant_id = known.merchant_id;
         perform tekil.set_api_version(known.merchant_id, (change ->> 'apiVersion')::int) where change ? 'apiVersion';
+        insert into tekil.event_subscription select known.merchant_id where change -> 'events' = 'true' on conflict do nothing;
+        delete from tekil.event_subscription s where s.merchant_id = known.merchant_id and change -> 'events' = 'false';
     elsif action in ('rotate_key', 'revoke_old_keys', 'revoke_all_keys') then
         if action <> 'revoke_old_keys' then
             insert into tekil.merchant_old_key select known.api_key_hash, known.merchant_id, old_until where known.api_key_set_at is not null;
@@ -44,6 +46,11 @@ begin
         end if;
         -- Expired hashes stay, so that a revoked key cannot be set again.
         update tekil.merchant_old_key k set expires_at = old_until where k.merchant_id = known.merchant_id and k.expires_at > old_until;
+    end if;
+    if action in ('rotate_read_key', 'revoke_read_keys', 'revoke_old_keys', 'revoke_all_keys') then
+        update tekil.merchant_read_key k set expires_at = old_until
+         where k.merchant_id = known.merchant_id and coalesce(k.expires_at > old_until, action <> 'revoke_old_keys');
+        insert into tekil.merchant_read_key select key_hash, known.merchant_id, moment where action = 'rotate_read_key';
     end if;
     -- A previous default provider stays the merchant's. Otherwise it would be nobody's, and open to all.
     if provider <> known.default_provider_id then

@@ -1,4 +1,4 @@
--- needs: setup/apply_merchant_change setup/apply_provider_change setup/apply_channel_change setup/open_account customers/erase_customer actions/action_run actions/run_limit people/change_operator people/make_operator people/adopt_login people/set_password messages/set_webhook messages/remove_webhook ledger/close_account ledger/post_transfer ledger/system_account
+-- needs: messages/send_test_event messages/find_event setup/apply_merchant_change setup/apply_provider_change setup/apply_channel_change setup/open_account customers/erase_customer actions/action_run actions/run_limit people/change_operator people/make_operator people/adopt_login people/set_password messages/set_webhook messages/remove_webhook ledger/close_account ledger/post_transfer ledger/system_account
 -- Applies a change that tekil.preview_setup has accepted under tekil.lock_setup. `id` is the request's or the command's,
 -- and becomes the id of a funding transaction. The caller writes the audit row.
 create or replace function tekil.apply_setup(kind text, look tekil.action_look, change jsonb, secret bytea, id uuid, made_by text)
@@ -21,6 +21,13 @@ begin
         facts := jsonb_build_object('providerId', tekil.apply_provider_change(look.object_id, change, secret));
     elsif kind = 'change_webhook' and action = 'remove' then
         facts := jsonb_build_object('discarded', tekil.remove_webhook(look.object_id, null));
+    elsif kind = 'change_webhook' and action = 'test' then
+        perform tekil.send_test_event(m.merchant_id) from tekil.merchant m where m.name = look.object_id;
+    elsif kind = 'change_webhook' and change ? 'eventId' then
+        perform tekil.resend_event(m.merchant_id, tekil.find_event(m.merchant_id, change ->> 'eventId'))
+           from tekil.merchant m where m.name = look.object_id;
+    elsif kind = 'change_webhook' and action = 'resend' then
+        perform tekil.retry_webhooks(m.merchant_id, null) from tekil.merchant m where m.name = look.object_id;
     elsif kind = 'change_webhook' then
         select e.* into endpoint from tekil.webhook_endpoint e join tekil.merchant m using (merchant_id) where m.name = look.object_id;
         result := tekil.set_webhook(look.object_id, case when action <> 'rotate_secret' then coalesce(change ->> 'webhookUrl', endpoint.url) end,

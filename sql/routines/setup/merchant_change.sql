@@ -13,6 +13,7 @@ declare
     is_foreign boolean := (tekil.grant_conflict((known ->> 'merchantId')::bigint, account)).kind = 'foreign';
     provider tekil.provider := (select v from tekil.provider v where v.name = fields ->> 'grantedProvider');
     fallback tekil.provider := (select v from tekil.provider v where v.name = (known || fields) ->> 'fallbackProvider');
+    no_read_key jsonb := case when known ->> 'readKeyCreatedAt' is null then '{}' else '{"readKey":"revoked"}' end;
     paying_field text := (
         select min(f) from unnest('{provider,grantedProvider,fallbackProvider}'::text[]) f join tekil.provider v on v.name = fields ->> f
          where v.payout_merchant_id is not null
@@ -41,12 +42,15 @@ begin
     before := known || jsonb_build_object('accountId', case when is_granted then account end,
         'grantedProvider', case when known -> 'providers' ? provider.name then provider.name end,
         'apiKey', case when known ->> 'keyCreatedAt' is null then 'revoked' else 'active' end,
+        'readKey', case when known ->> 'readKeyCreatedAt' is not null then 'active' end,
         'oldKeys', case when known ->> 'oldKeyExpiresAt' is null then 'revoked' else 'active' end);
     after := case change
         when 'add' then fields || '{"apiKey":"new"}'
         when 'rotate_key' then fields || '{"apiKey":"new"}'
+        when 'rotate_read_key' then fields || '{"readKey":"new"}'
+        when 'revoke_read_keys' then no_read_key
         when 'revoke_old_keys' then '{"oldKeys":"revoked"}'
-        when 'revoke_all_keys' then '{"apiKey":"revoked","oldKeys":"revoked"}'
+        when 'revoke_all_keys' then '{"apiKey":"revoked","oldKeys":"revoked"}' || no_read_key
         when 'revoke_grant' then '{"accountId":null}'
         when 'revoke_provider' then jsonb_build_object('grantedProvider', null, 'fallbackProvider', nullif(fallback.name, provider.name))
         else fields end;

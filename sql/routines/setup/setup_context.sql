@@ -44,6 +44,7 @@ begin
           order by 1), null));
     version := coalesce((extract(epoch from case change
         when 'rotate_key' then (select m.api_key_set_at from tekil.merchant m where m.merchant_id = (known ->> 'merchantId')::bigint)
+        when 'rotate_read_key' then (known ->> 'readKeyCreatedAt')::timestamptz
         when 'set' then (select max(c.set_at) from tekil.provider_credential c
                           where c.provider_id = (known ->> 'providerId')::bigint and fields ? c.name)
         when 'rotate_secret' then (known ->> 'secretCreatedAt')::timestamptz

@@ -15,7 +15,12 @@ select 'merchant' as noun, m.name as id, jsonb_build_object('merchantId', m.merc
            'rate', m.rate_per_second, 'refunds', m.refunds_allowed, 'withdrawals', m.withdrawals_allowed,
            'approveAbove', trim_scale(m.approve_above)::text, 'dailyLimit', trim_scale(m.daily_limit)::text,
            'settledOnly', m.withdraws_settled_only, 'apiVersion', m.api_version, 'keyCreatedAt', tekil.utc_text(m.api_key_set_at),
-           'oldKeyExpiresAt', (select tekil.utc_text(max(k.expires_at)) from tekil.merchant_old_key k
+           'events', exists (select from tekil.event_subscription s where s.merchant_id = m.merchant_id),
+           'readKeyCreatedAt', (select tekil.utc_text(k.created_at) from tekil.merchant_read_key k
+                                 where k.merchant_id = m.merchant_id and k.expires_at is null),
+           'oldKeyExpiresAt', (select tekil.utc_text(max(k.expires_at))
+                                 from (select x.merchant_id, x.expires_at from tekil.merchant_old_key x
+                                       union all select x.merchant_id, x.expires_at from tekil.merchant_read_key x) k
                                 where k.merchant_id = m.merchant_id and k.expires_at > statement_timestamp()),
            'providers', array(select a.provider from access a where a.merchant = m.name order by a.provider collate "C"),
            'doubtfulAccountIds', array(select d.account_id from tekil.doubtful_grant d where d.merchant_id = m.merchant_id
@@ -64,6 +69,10 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
 union all
 select 'webhook', m.name, jsonb_build_object('name', m.name, 'webhookUrl', regexp_replace(e.url, '[?].*', '?…'),
            'allowPrivate', e.allow_private, 'disabled', e.disabled_at is not null,
+           'failingSince', tekil.utc_text(e.failing_since), 'lastError', e.last_error,
+           'connection', case when t.test_result ? 'error' then 'failed' when t.test_result is not null then 'passed'
+                              when t.position is not null then 'waiting' end,
+           'connectionDetail', t.test_result -> 'error', 'connectionTestedAt', tekil.utc_text(t.created_at),
            'signingSecret', (select tekil.secret_status(s.secret) from tekil.webhook_secret s
                               where s.merchant_id = e.merchant_id and s.expires_at is null),
            'secretCreatedAt', (select tekil.utc_text(s.created_at) from tekil.webhook_secret s
@@ -71,6 +80,7 @@ select 'webhook', m.name, jsonb_build_object('name', m.name, 'webhookUrl', regex
            'oldSecretExpiresAt', (select tekil.utc_text(max(s.expires_at)) from tekil.webhook_secret s
                                    where s.merchant_id = e.merchant_id and s.expires_at > statement_timestamp()))
   from tekil.webhook_endpoint e join tekil.merchant m on m.merchant_id = e.merchant_id
+  left join tekil.merchant_event t on t.merchant_id = e.merchant_id and t.position = e.test_position
 union all
 select 'channel', c.name, jsonb_build_object('name', c.name, 'channelKind', c.kind, 'channelUrl', c.url,
            'allowPrivate', c.allow_private, 'mailFrom', c.sender, 'mailTo', c.recipients, 'channelSecret', tekil.secret_status(c.secret),

@@ -26,7 +26,7 @@ begin
                     then tekil.setup_problem(field, 'range') || jsonb_build_object('atLeast', lower(bounds), 'atMost', upper(bounds) - 1) end;
     end if;
     return tekil.setup_problem(field, case
-        when field in ('refunds', 'withdrawals', 'settledOnly', 'notFoundFinal', 'sameAccount', 'allowPrivate', 'allowForeignAccount') then
+        when field in ('refunds', 'withdrawals', 'settledOnly', 'events', 'notFoundFinal', 'sameAccount', 'allowPrivate', 'allowForeignAccount') then
             case when jsonb_typeof(value) <> 'boolean' then 'choice' end
         when field in ('accountId', 'defaultAccountId') then case when whole is null then 'no_account' end
         when field = 'definiteRefusals' then
@@ -68,6 +68,7 @@ begin
         when field = 'profile' then case when not exists (select from tekil.settlement_profile p where p.name = given) then 'no_profile' end
         when field = 'owner' then case when tekil.text_problem(given, 200, true) is not null or given ~ '[\t\r\n]' then 'text' end
         when field = 'customerId' then case when length(given) not between 1 and 128 then 'no_customer' end
+        when field = 'eventId' then case when length(given) > 200 then 'no_event' end
         when field = 'cutOff' then case when given !~ '^([01][0-9]|2[0-3]):[0-5][0-9]$' then 'time' end
         when field in ('fetchFrom', 'from', 'to') then case when tekil.setup_date(given) is null then 'date' end
         when field = 'zone' then case when not exists (select from pg_timezone_names z where z.name = given) then 'zone' end

@@ -57,6 +57,7 @@ select * from (values
     ('open_dispute', 'this customer has a dispute that is still open'),
     ('open_case', 'this customer has a case that is open or awaits a refund'),
     ('no_profile', 'there is no settlement profile with this name'),
+    ('no_event', 'this merchant has no such event in the last 30 days'),
     ('no_old_key', 'no previous API key is still valid'),
     ('no_webhook', 'this merchant has no webhook'),
     ('has_webhook', 'this merchant already has a webhook'),

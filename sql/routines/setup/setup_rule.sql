@@ -10,10 +10,12 @@ as $$
         ('change_merchant', 'add',             '{provider}', '{defaultAccountId,allowForeignAccount,limit,rate,refunds,withdrawals,'
             'approveAbove,dailyLimit,settledOnly}', 'key_hash', true),
         ('change_merchant', 'set',             '{}', '{defaultAccountId,allowForeignAccount,provider,limit,rate,refunds,withdrawals,'
-            'approveAbove,dailyLimit,settledOnly,apiVersion,fallbackProvider}', null, true),
+            'approveAbove,dailyLimit,settledOnly,apiVersion,fallbackProvider,events}', null, true),
         ('change_merchant', 'enable',          '{}', '{}', null, true),
         ('change_merchant', 'disable',         '{}', '{}', null, false),
         ('change_merchant', 'rotate_key',      '{overlapMs}', '{}', 'key_hash', true),
+        ('change_merchant', 'rotate_read_key', '{overlapMs}', '{}', 'key_hash', true),
+        ('change_merchant', 'revoke_read_keys', '{}', '{}', null, false),
         ('change_merchant', 'revoke_old_keys', '{}', '{}', null, false),
         ('change_merchant', 'revoke_all_keys', '{}', '{}', null, false),
         ('change_merchant', 'grant',           '{accountId}', '{allowForeignAccount}', null, true),
@@ -35,6 +37,8 @@ as $$
         ('change_webhook',  'add',             '{webhookUrl}', '{allowPrivate}', 'webhook_secret', true),
         ('change_webhook',  'set',             '{}', '{webhookUrl,allowPrivate}', null, true),
         ('change_webhook',  'rotate_secret',   '{overlapMs}', '{}', 'webhook_secret', true),
+        ('change_webhook',  'test',            '{}', '{}', null, false),
+        ('change_webhook',  'resend',          '{}', '{eventId}', null, false),
         ('change_webhook',  'remove',          '{}', '{}', null, true),
         ('change_channel',  'add',             '{channelKind,channelUrl}', '{mailFrom,mailTo,allowPrivate}', 'channel_secret', true),
         ('change_channel',  'test',            '{}', '{}', null, false),

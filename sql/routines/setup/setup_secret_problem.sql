@@ -11,6 +11,7 @@ as $$
            when 'key_hash' then length(setup_secret_problem.secret) = 32
                and not exists (select from tekil.merchant m where m.api_key_hash = setup_secret_problem.secret)
                and not exists (select from tekil.merchant_old_key k where k.api_key_hash = setup_secret_problem.secret)
+               and not exists (select from tekil.merchant_read_key k where k.api_key_hash = setup_secret_problem.secret)
            when 'event_secret' then length(setup_secret_problem.secret)
                - case when tekil.sealed_for(setup_secret_problem.secret) is null then 0 else 88 end between 16 and 1024
            when 'credentials' then not exists (
