@@ -1123,6 +1123,20 @@ CREATE TABLE engine_problem (
     CONSTRAINT engine_problem_priority_check CHECK (priority >= 1 AND priority <= 3)
 );
 
+-- The last purged event. A cursor before it would skip events.
+CREATE TABLE event_purge (
+    merchant_id bigint NOT NULL,
+    "position" bigint NOT NULL,
+    CONSTRAINT event_purge_pkey PRIMARY KEY (merchant_id)
+);
+
+-- Merchants whose events are kept even without a webhook.
+CREATE TABLE event_subscription (
+    merchant_id bigint NOT NULL,
+    CONSTRAINT event_subscription_pkey PRIMARY KEY (merchant_id),
+    CONSTRAINT event_subscription_merchant_id_fkey FOREIGN KEY (merchant_id) REFERENCES merchant(merchant_id)
+);
+
 CREATE TABLE evidence_file (
     sha256 text NOT NULL,
     name text NOT NULL,
@@ -1483,6 +1497,22 @@ CREATE TABLE merchant_account (
     CONSTRAINT merchant_account_merchant_id_fkey FOREIGN KEY (merchant_id) REFERENCES merchant(merchant_id)
 );
 
+CREATE TABLE merchant_event (
+    merchant_id bigint NOT NULL,
+    -- Rises in commit order. About the microsecond in which the event was stored.
+    "position" bigint NOT NULL,
+    operation_id uuid NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    sequence integer NOT NULL,
+    kind text NOT NULL,
+    -- Without a saved card. Null if tekil.payment_text has it.
+    body text,
+    -- The attempt of a test event. Those of other events are in tekil.key_event.
+    test_result jsonb,
+    CONSTRAINT merchant_event_pkey PRIMARY KEY (merchant_id, "position")
+) WITH (autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=50000);
+CREATE INDEX merchant_event_operation ON merchant_event USING btree (operation_id);
+
 CREATE TABLE merchant_old_key (
     api_key_hash bytea NOT NULL,
     merchant_id bigint NOT NULL,
@@ -1503,6 +1533,18 @@ CREATE TABLE merchant_provider (
     CONSTRAINT merchant_provider_merchant_id_fkey FOREIGN KEY (merchant_id) REFERENCES merchant(merchant_id),
     CONSTRAINT merchant_provider_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
 );
+
+CREATE TABLE merchant_read_key (
+    api_key_hash bytea NOT NULL,
+    merchant_id bigint NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    -- Null for the current key. Expired hashes stay, so that a revoked key cannot be set again.
+    expires_at timestamp with time zone,
+    CONSTRAINT merchant_read_key_pkey PRIMARY KEY (api_key_hash),
+    CONSTRAINT merchant_read_key_merchant_id_fkey FOREIGN KEY (merchant_id) REFERENCES merchant(merchant_id),
+    CONSTRAINT merchant_read_key_api_key_hash_check CHECK (length(api_key_hash) = 32)
+);
+CREATE UNIQUE INDEX merchant_read_key_current ON merchant_read_key USING btree (merchant_id) WHERE expires_at IS NULL;
 
 CREATE TABLE merchant_transfer (
     transfer_id uuid NOT NULL,
@@ -1732,6 +1774,7 @@ CREATE TRIGGER count_deleted AFTER DELETE ON outbox_message REFERENCING OLD TABL
 CREATE TRIGGER count_inserted AFTER INSERT ON outbox_message REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION count_outbox_backlog();
 CREATE TRIGGER count_truncated AFTER TRUNCATE ON outbox_message FOR EACH STATEMENT EXECUTE FUNCTION count_outbox_backlog();
 CREATE TRIGGER count_updated AFTER UPDATE ON outbox_message REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION count_outbox_backlog();
+CREATE TRIGGER keep_events AFTER DELETE ON outbox_message REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION keep_events();
 
 -- Has a row while new withdrawals and merchants' refunds are refused.
 CREATE TABLE outgoing_pause (
@@ -1915,6 +1958,7 @@ CREATE TABLE payment_step (
     CONSTRAINT payment_step_kind_check CHECK (kind = ANY (ARRAY['authorization'::text, 'checkout'::text, 'capture'::text, 'cancellation'::text]))
 );
 CREATE INDEX payment_step_capture ON payment_step USING btree (created_at) WHERE kind = 'capture'::text;
+CREATE INDEX payment_step_key ON payment_step USING btree (merchant_key COLLATE "C") WHERE (kind = ANY (ARRAY['capture'::text, 'cancellation'::text])) AND completed_at IS NOT NULL AND merchant_key IS NOT NULL;
 CREATE INDEX payment_step_payment ON payment_step USING btree (payment_id, created_at);
 CREATE UNIQUE INDEX payment_step_open ON payment_step USING btree (payment_id) WHERE completed_at IS NULL;
 
@@ -3228,7 +3272,7 @@ CREATE TABLE webhook_delivery (
     tries integer NOT NULL DEFAULT 0,
     -- When the next attempt is due, the lease's end during one, or when it was parked.
     next_at timestamp with time zone NOT NULL,
-    -- Three days after the first attempt. A failure after it parks the delivery.
+    -- Three days after the first attempt, plus the time for which it was overdue. A failure after it parks the delivery.
     retry_until timestamp with time zone,
     last_error text,
     created_at timestamp with time zone NOT NULL,
@@ -3253,6 +3297,11 @@ CREATE TABLE webhook_endpoint (
     disabled_at timestamp with time zone,
     -- Rises when it is set or enabled, so that a 410 to an earlier request is ignored.
     revision integer NOT NULL DEFAULT 1,
+    -- Null once a later attempt has succeeded.
+    last_error text,
+    failing_since timestamp with time zone,
+    -- Of its latest test event.
+    test_position bigint,
     CONSTRAINT webhook_endpoint_pkey PRIMARY KEY (merchant_id),
     CONSTRAINT webhook_endpoint_merchant_id_fkey FOREIGN KEY (merchant_id) REFERENCES merchant(merchant_id),
     CONSTRAINT webhook_endpoint_url_check CHECK (url ~ '^https?://'::text AND length(url) <= 2000)

@@ -1,4 +1,5 @@
 #include "core/api/handlers.h"
+#include "core/api/key_lookup.h"
 #include "core/payments/request.h"
 #include "sql_queries.h"
 
@@ -69,12 +70,17 @@ Result<void> listEntries(const Context& context)
 
 Result<void> listBalances(const Context& context)
 {
-    const auto page = context.page({"balances"});
+    static constexpr std::array kFilters{Filter{"customerId"}};
+    if (namesKey(context.request))
+        return findOperation(context);
+    const auto page = context.page({context.route.path.substr(1), List::Cursor::Position, kFilters});
     if (!page)
         return page.error();
-    return context.sendPage(sql::accounts::balances,
-                            db::Params().add(context.merchantId()).add(page->number).add(page->limit + 1), *page,
-                            noSuchPath());
+    db::Params params;
+    params.add(context.merchantId()).add(page->number).add(page->limit + 1);
+    if (const auto customer = context.request.queryValues("customerId"); !customer.empty())
+        return context.sendPage(sql::accounts::wallets, params.add(customer.front()), *page, noSuchPath());
+    return context.sendPage(sql::accounts::balances, params, *page, noSuchPath());
 }
 
 } // namespace tekil::api

@@ -1,5 +1,6 @@
 #include "core/api/context.h"
 
+#include "core/api/duplicates.h"
 #include "core/base/fault.h"
 #include "sql_queries.h"
 
@@ -27,17 +28,27 @@ const std::string& Context::key() const
     return **exchange.postKey;
 }
 
-operations::OnResponse Context::onResponse(std::string collection) const
+operations::OnResponse Context::onResponse(std::string collection, std::optional<Money> requested) const
 {
-    return [pending = exchange, collection = std::move(collection)](const operations::Response& result) {
+    return [pending = exchange, collection = std::move(collection), requested](const operations::Response& result) {
         fault::at(fault::ReplyBefore);
-        pending.respond(result, collection + "/" + result.operationId.text());
+        const std::string location = collection + "/" + result.operationId.text();
+        if (requested && result.kind == operations::Response::Kind::Duplicate)
+            respondToDuplicate(pending, result.operationId, location, *requested);
+        else
+            pending.respond(result, location);
     };
 }
 
 Result<void> Context::read(jobs::Chore chore) const
 {
-    return checkQueued(services.pipeline.pushLookUp(choreOf(std::move(chore), exchange)));
+    exchange.read(std::move(chore));
+    return {};
+}
+
+Result<void> Context::list(jobs::Chore chore) const
+{
+    return checkQueued(services.pipeline.pushList(choreOf(std::move(chore), exchange)));
 }
 
 Result<void> Context::write(jobs::Chore chore) const
@@ -93,7 +104,7 @@ Result<void> Context::sendPage(const sql::Statement& statement, const db::Params
         pending.reply(http::jsonResponse(200, *std::move(body)));
         return {};
     };
-    return checkQueued(services.pipeline.pushList(choreOf({send}, exchange)));
+    return list({send});
 }
 
 Error noSuch(std::string_view noun)
@@ -103,8 +114,8 @@ Error noSuch(std::string_view noun)
 
 Error noSuchPath()
 {
-    return {ErrorCode::NotFound, "the API has /payments, /refunds, /accounts, /balances, /disputes, /transfers and "
-                                 "/withdrawals; /openapi.json describes it"};
+    return {ErrorCode::NotFound, "the API has /payments, /refunds, /accounts, /balances, /disputes, /transfers, "
+                                 "/withdrawals, /operations and /events; /openapi.json describes it"};
 }
 
 } // namespace tekil::api

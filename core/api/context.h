@@ -31,22 +31,23 @@ struct Context {
     std::string_view path(std::string_view parameter) const { return pathParameter(route, request.path, parameter); }
 
     // For a POST: its valid idempotency key, its Prefer header, and the callback that sends an operation's result,
-    // whose Location is the collection's path and its id.
+    // whose Location is the collection's path and its id. A request that can be a duplicate gives its amount.
     const std::string& key() const;
     std::chrono::milliseconds wait() const { return readWait(request.headers.values("Prefer")); }
-    operations::OnResponse onResponse(std::string collection) const;
+    operations::OnResponse onResponse(std::string collection, std::optional<Money> requested = {}) const;
 
     // Queue a read, or a write that needs no provider. The chore responds, or returns the error to send.
     Result<void> read(jobs::Chore chore) const;
     Result<void> write(jobs::Chore chore) const;
-    // Reads the payment, and submits the operation on it.
+    Result<void> list(jobs::Chore chore) const; // for work that no payment may wait for
+// Reads the payment, and submits the operation on it.
     Result<void> submit(const payments::FollowUp& followUp, const operations::OnResponse& respond) const;
     // Responds with the JSON that the statement selects; with `missing` if it selects no row or null.
     Result<void> sendObject(const sql::Statement& statement, const db::Params& params, const Error& missing) const;
     // The same for a statement that takes the merchant and the UUID in this path parameter.
     Result<void> sendById(const sql::Statement& statement, std::string_view parameter, std::string_view noun) const;
     // The page that the request asks for, and the response with it. listOf() describes the statement's rows.
-    Result<Page> page(const List& list) const { return pageOf(list, merchantId(), request.query); }
+    Result<Page> page(const List& wanted) const { return pageOf(wanted, merchantId(), request.query); }
     Result<void> sendPage(const sql::Statement& statement, const db::Params& params, const Page& page,
                           const Error& missing) const;
 };

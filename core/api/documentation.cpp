@@ -32,7 +32,7 @@ std::string_view explanationOf(http::ProblemType type)
                "payment's. Nothing was stored, so correct the currency.";
     case Unauthorized: return "Send the merchant's API key in the header Authorization, as a Bearer token.";
     case Forbidden:
-        return "The API key is unknown, revoked or disabled, or this merchant is not allowed to do this. Ask the "
+        return "The API key is unknown, revoked or read-only, or this merchant is not allowed to do this. Ask the "
                "administrator for a valid key or for the permission.";
     case NotFound:
         return "The path, payment, refund, account or provider does not exist, or it is not this merchant's. Nothing "
@@ -48,13 +48,18 @@ std::string_view explanationOf(http::ProblemType type)
                "charged; its key replays this response.";
     case PayloadMismatch:
         return "This key was first used with a different request. To get the result of that one, send it again "
-               "unchanged, or look it up with GET /payments?idempotencyKey=KEY.";
+               "unchanged, or look it up with GET /operations?idempotencyKey=KEY. It may have taken effect: a new key "
+               "would repeat it.";
     case KeyInFlight:
         return "The first request with this key is still being processed, or its outcome at the provider is Unknown. "
                "It has not failed: a new key could charge the customer twice.";
     case DuplicateOperation:
-        return "Another key already has a payment for this invoiceId and paymentType that has not failed. The header "
-               "Location names it; poll that payment.";
+        return "Another key already has a payment for this invoiceId and paymentType, or a transfer or withdrawal with "
+               "this reference, that has not failed. The header Location names it; poll that, and compare its amount "
+               "with yours. In a lookup by key, the key belongs to another kind of object.";
+    case CursorExpired:
+        return "Events are kept for 30 days, and some after this cursor are older. Read the lists for the time that "
+               "you missed, and list the events again without a cursor.";
     case KeyExpired:
         return "A response is replayed for 24 hours after the first request, or up to 72 if the merchant is set up so. "
                "This key is older, and the request was not executed again. The header Location names its payment, "

@@ -49,26 +49,15 @@ http::Response responseOf(const Response& result, const std::string& location, c
                             location);
     case Response::Kind::Mismatch:
         return http::problem(ProblemType::PayloadMismatch,
-                             "this key was used for a different request; use a new key for a new operation");
+                             "this key was used for a different request, whose result is at GET "
+                             "/operations?idempotencyKey=KEY; use a new key only for a new operation");
     case Response::Kind::Expired:
         return withLocation(
             http::problem(ProblemType::KeyExpired,
                           "this key was used and its response has expired; GET its location for the result",
                           {.members = "\"location\":" + quoteJson(location), .headers = {}}),
             location);
-    case Response::Kind::Duplicate: {
-        const http::ProblemExtra extra{.members = "\"operationId\":" + quoteJson(result.operationId.text())
-                                                  + ",\"location\":" + quoteJson(location),
-                                       .headers = {}};
-        return withLocation(
-            http::problem(
-                ProblemType::DuplicateOperation,
-                location.starts_with("/payments")
-                    ? "this invoice already has a payment that did not fail; see its location"
-                    : "reference: is used by a request that did not fail, or was paid after all; see its location",
-                extra),
-            location);
-    }
+    case Response::Kind::Duplicate: break; // see duplicates.h
     case Response::Kind::WrongStatus: return http::problem(ProblemType::WrongStatus, result.error.detail);
     case Response::Kind::ExceedsAuthorized: return http::problem(ProblemType::CaptureExceeds, result.error.detail);
     case Response::Kind::Paused:
@@ -130,6 +119,21 @@ void Exchange::refuse(const Error& error) const
 {
     spdlog::debug("refused: {}: {}", nameOf(error.code), error.detail);
     respond({.kind = Response::Kind::Refused, .error = error});
+}
+
+void Exchange::refuseDuplicate(const std::string& location, const std::string& detail, JsonWriter members) const
+{
+    const std::string object = members.member("location", location).take();
+    reply(http::problem(ProblemType::DuplicateOperation, detail,
+                        {.members = object.substr(1, object.size() - 2), .headers = {{"Location", location}}}));
+}
+
+void Exchange::read(jobs::Chore chore) const
+{
+    chore.failed = [self = *this](const Error& error) { self.refuse(error); };
+    chore.placement.owner = merchant.id;
+    if (!pipeline.pushLookUp(std::move(chore)))
+        refuse({ErrorCode::Overloaded, "too many requests are queued; retry later"});
 }
 
 } // namespace tekil::api

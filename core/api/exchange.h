@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/api/merchant_directory.h"
+#include "core/base/json.h"
 #include "core/http/server.h"
 
 #include <array>
@@ -23,6 +24,10 @@ struct Exchange {
     // By the response table of docs/integration.md.
     void respond(const operations::Response& result, const std::string& location = {}) const;
     void refuse(const Error& error) const;
+// 409 duplicate-operation, with these further members.
+    void refuseDuplicate(const std::string& location, const std::string& detail, JsonWriter members) const;
+// Queues a read. The chore responds, or returns the error to send.
+    void read(jobs::Chore chore) const;
 };
 
 } // namespace tekil::api

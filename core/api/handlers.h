@@ -26,6 +26,15 @@ Result<void> listBalances(const Context& context);
 // disputes.cpp
 Result<void> getDispute(const Context& context);
 
+// events.cpp
+Result<void> listEvents(const Context& context);
+Result<void> getEvent(const Context& context);
+Result<void> resendEvent(const Context& context);
+Result<void> sendTestEvent(const Context& context);
+
+// key_lookup.cpp
+Result<void> findOperation(const Context& context);
+
 // lists.cpp
 Result<void> search(const Context& context); // in the list that the path names
 

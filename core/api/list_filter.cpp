@@ -30,6 +30,15 @@ bool isUtf8(std::string_view text)
     return parseJson(quoteJson(text)).ok();
 }
 
+// Generated clients write metadata.order as metadata[order].
+std::string dotted(const std::string& name)
+{
+    constexpr std::string_view kStart = "metadata[";
+    if (!name.starts_with(kStart) || !name.ends_with(']'))
+        return name;
+    return "metadata." + name.substr(kStart.size(), name.size() - kStart.size() - 1);
+}
+
 Error unknownParameter(std::string_view name, std::span<const Filter> filters)
 {
     std::string names;
@@ -90,18 +99,17 @@ Result<std::string> readFilters(std::span<const Filter> filters, const http::Que
     JsonWriter json;
     JsonValue pairs;
     pairs.kind = JsonValue::Kind::Object;
-    std::set<std::string_view> seen;
-    for (const auto& parameter : query) {
-        const auto& [name, value] = parameter;
+    std::set<std::string> seen;
+    for (const auto& [given, value] : query) {
+        const std::string name = dotted(given);
         if (!isUtf8(name) || !isUtf8(value))
             return wrong(isUtf8(name) ? name : "query", "must be UTF-8");
         if (!seen.insert(name).second)
             return wrong(name, "is repeated");
         if (name == "limit" || name == "cursor")
             continue;
-        const auto filter = std::ranges::find_if(filters, [&parameter](const Filter& each) {
-            return each.type == Filter::Type::Metadata ? parameter.first.starts_with(each.name)
-                                                       : parameter.first == each.name;
+        const auto filter = std::ranges::find_if(filters, [&name](const Filter& each) {
+            return each.type == Filter::Type::Metadata ? name.starts_with(each.name) : name == each.name;
         });
         if (filter == filters.end())
             return unknownParameter(name, filters);

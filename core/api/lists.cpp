@@ -1,6 +1,7 @@
 #include "core/api/lists.h"
 
 #include "core/api/handlers.h"
+#include "core/api/key_lookup.h"
 #include "sql_queries.h"
 
 #include <algorithm>
@@ -11,9 +12,6 @@ namespace tekil::api {
 namespace {
 
 using Type = Filter::Type;
-
-// After so many rows, a search that has not filled its page returns what it has, with a cursor.
-constexpr std::int64_t kMostExamined = 1'200;
 
 constexpr auto kPaymentStatuses = std::to_array<std::string_view>(
     {"Processing", "AwaitingCustomer", "Authorized", "Completed", "Failed", "Canceled", "Unknown"});
@@ -65,6 +63,8 @@ db::Params paramsOf(const Page& page)
 
 Result<void> search(const Context& context)
 {
+    if (namesKey(context.request) && context.route.path != "/disputes")
+        return findOperation(context);
     const auto page = context.page(searchableList(context.route.path.substr(1)));
     if (!page)
         return page.error();

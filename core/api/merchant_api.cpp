@@ -34,9 +34,11 @@ void refuseUnrouted(const Exchange& exchange, std::string_view path)
                                      {.members = {}, .headers = {{"Allow", allowed}}}));
 }
 
-// A POST reaches its handler only with a JSON body and a valid idempotency key.
+// A POST reaches its handler only with a full API key, a JSON body and a valid idempotency key.
 Result<void> checkPost(const Context& context)
 {
+    if (context.exchange.merchant.isReadOnly && context.route.method != "GET")
+        return Error{ErrorCode::Forbidden, "this API key is read-only"};
     const auto& key = context.exchange.postKey;
     if (!key)
         return {};
@@ -71,7 +73,8 @@ void MerchantApi::authenticateAndRun(const Route& route, http::Request request, 
 {
     if (route.handler == createPayment)
         exchange.paymentReceivedAt = bootTime();
-    if (route.method == "POST") // read first, because every refusal of a POST is recorded with its key
+    // Read first, because every refusal of a POST is recorded with its key.
+    if (route.method == "POST" && !route.isRepeatable)
         exchange.postKey = readIdempotencyKey(request.headers.values("Idempotency-Key"));
     const auto bearer = m_draining ? Error{ErrorCode::Draining, "this engine is shutting down; retry"}
                                    : readApiKey(request.headers);

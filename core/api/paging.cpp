@@ -82,7 +82,10 @@ Result<std::string> listOf(const Result<db::Rows>& rows, const Page& page, const
     std::string items;
     for (int row = 0; row < count; ++row) {
         const auto refunded = rows->columns() > RefundedAmount ? rows->optionalText(row, RefundedAmount) : std::nullopt;
-        items.append(row == 0 ? "" : ",").append(currentJson(std::string(rows->text(row, Json)), refunded, key));
+        std::string item = currentJson(std::string(rows->text(row, Json)), refunded, key);
+        if (page.list.hasItemCursors)
+            item = withCursor(std::move(item), page, rows->text(row, Position));
+        items.append(row == 0 ? "" : ",").append(item);
     }
     const auto next = found > count   ? rows->optionalText(count - 1, Position)
                       : found == last ? rows->optionalText(last, Position)
@@ -91,6 +94,12 @@ Result<std::string> listOf(const Result<db::Rows>& rows, const Page& page, const
         .raw(page.list.name, "[" + items + "]")
         .raw("nextCursor", next ? quoteJson(cursorOf(page, *next)) : "null")
         .take();
+}
+
+std::string withCursor(std::string item, const Page& page, std::string_view position)
+{
+    item.insert(item.size() - 1, R"(,"cursor":)" + quoteJson(cursorOf(page, position)));
+    return item;
 }
 
 std::string currentJson(std::string stored, std::optional<std::string_view> refundedAmount,

@@ -7,6 +7,9 @@
 
 namespace tekil::api {
 
+// After so many rows, a search that has not filled its page returns what it has, with a cursor.
+inline constexpr std::int64_t kMostExamined = 1'200;
+
 struct List {
     enum class Cursor : std::uint8_t {
         Id, // of the previous page's last item; the statement checks that it is the list's
@@ -17,6 +20,7 @@ struct List {
     std::string_view name; // of the array in the response
     Cursor cursor = Cursor::Position;
     std::span<const Filter> filters = {};
+    bool hasItemCursors = false; // see withCursor()
 };
 
 struct Page {
@@ -36,6 +40,9 @@ Result<Page> pageOf(const List& list, std::int64_t merchantId, const http::Query
 // row of nulls. No row means an unknown cursor or, on the first page, `missing`.
 Result<std::string> listOf(const Result<db::Rows>& rows, const Page& page, const Error& missing,
                            const std::optional<SecretsKey>& key);
+
+// Adds the member `cursor`, with which the list continues after this item.
+std::string withCursor(std::string item, const Page& page, std::string_view position);
 
 // A stored payment, or any other item, as a GET returns it.
 std::string currentJson(std::string stored, std::optional<std::string_view> refundedAmount,

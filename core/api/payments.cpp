@@ -1,7 +1,7 @@
 #include "core/api/cached_payments.h"
 #include "core/api/checkouts.h"
 #include "core/api/handlers.h"
-#include "core/api/idempotency_key.h"
+#include "core/api/key_lookup.h"
 
 namespace tekil::api {
 
@@ -12,12 +12,14 @@ namespace {
 // By its id or by its idempotency key. Unlike other reads, these are batched, because clients poll them.
 Result<void> sendPayment(const Context& context, std::optional<Uuid> id, std::optional<std::string> key)
 {
-    const auto onView = [exchange = context.exchange](const Result<std::optional<Status>>& view) {
+    const auto onView = [exchange = context.exchange, key](const Result<std::optional<Status>>& view) {
         if (!view)
             exchange.refuse(view.error());
         else if (const auto& payment = *view)
             exchange.reply(http::jsonResponse(200, currentJson(payment->body, payment->refundedAmount,
                                                                exchange.pipeline.context().options.secretsKey)));
+        else if (key)
+            sendByKey(exchange, *key, "payments");
         else
             exchange.refuse(noSuch("payment"));
     };
@@ -49,12 +51,13 @@ Result<void> createPayment(const Context& context)
     if (!payment)
         return payment.error();
     const Sha256 hash = payments::canonicalHash(*payment);
+    const Money amount = payment->amount;
     operations::Submission submission{.merchantId = context.merchantId(),
                                       .key = context.key(),
                                       .request = *std::move(payment),
                                       .hash = hash,
                                       .wait = context.wait(),
-                                      .onResponse = context.onResponse("/payments")};
+                                      .onResponse = context.onResponse("/payments", amount)};
     if (submission.request.checkout) // its response is never cached
         return submitCheckout(context, std::move(submission));
     const Services& services = context.services;
@@ -83,12 +86,9 @@ Result<void> getPayment(const Context& context)
 
 Result<void> findPayment(const Context& context)
 {
-    const auto keys = context.request.queryValues("idempotencyKey");
-    if (keys.empty())
+    if (!namesKey(context.request))
         return search(context);
-    if (context.request.query.size() != 1)
-        return Error{ErrorCode::RequestInvalid, "idempotencyKey: must be the only query parameter"};
-    const auto key = readIdempotencyKey(keys);
+    const auto key = readKeyParameter(context.request);
     return key ? sendPayment(context, std::nullopt, *key) : key.error();
 }
 

@@ -8,7 +8,7 @@ namespace tekil::api {
 
 namespace {
 
-constexpr bool kPublic = true;
+constexpr bool kPublic = true, kRepeatable = true;
 
 constexpr auto kRoutes = std::to_array<Route>({
     {"GET", "/payments", findPayment},
@@ -19,6 +19,8 @@ constexpr auto kRoutes = std::to_array<Route>({
     {"GET", "/payments/{operationId}/refunds", listRefunds},
     {"POST", "/payments/{operationId}/refunds", createRefund},
     {"GET", "/payments/{operationId}/refunds/{refundId}", getRefund},
+    {"GET", "/operations", findOperation},
+    {"GET", "/accounts", listBalances},
     {"POST", "/accounts", createAccount},
     {"GET", "/accounts/{accountId}", getAccount},
     {"GET", "/accounts/{accountId}/entries", listEntries},
@@ -32,6 +34,10 @@ constexpr auto kRoutes = std::to_array<Route>({
     {"GET", "/transfers/{transferId}", getTransfer},
     {"POST", "/withdrawals", createWithdrawal},
     {"GET", "/withdrawals/{withdrawalId}", getWithdrawal},
+    {"GET", "/events", listEvents},
+    {"POST", "/events/test", sendTestEvent, !kPublic, kRepeatable},
+    {"GET", "/events/{eventId}", getEvent},
+    {"POST", "/events/{eventId}/resend", resendEvent, !kPublic, kRepeatable},
     {"GET", "/openapi.json", getDescription, kPublic},
     {"GET", "/problems", listProblems, kPublic},
     {"GET", "/problems/{name}", getProblem, kPublic},

@@ -16,6 +16,7 @@ struct Route {
     std::string_view path; // a segment in braces matches any one segment
     Result<void> (*handler)(const Context&);
     bool isPublic = false; // needs no API key, and is served during shutdown
+    bool isRepeatable = false; // a POST that needs no idempotency key and no body
 };
 
 std::span<const Route> routes();

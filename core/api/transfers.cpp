@@ -12,7 +12,8 @@ Result<void> createTransfer(const Context& context)
     const payments::Transfer transfer{
         .merchantId = context.merchantId(), .key = context.key(), .request = *std::move(request)};
     operations::Context& engine = context.services.pipeline.context();
-    const auto onRow = [&engine, respond = context.onResponse("/transfers")](auto&, const db::Rows& rows, int row) {
+    const auto onRow = [&engine, respond = context.onResponse("/transfers", transfer.request.amount)](
+                           auto&, const db::Rows& rows, int row) {
         const operations::Response response = payments::transferResponse(rows, row);
         if (response.kind == operations::Response::Kind::Final && !response.replayed)
             engine.watch.rememberImmediate(response.operationId);

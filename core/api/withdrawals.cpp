@@ -10,12 +10,13 @@ Result<void> createWithdrawal(const Context& context)
     if (!request)
         return request.error();
     const Sha256 hash = payments::withdrawalHash(*request);
+    const Money amount = request->amount;
     context.services.pipeline.submit({.merchantId = context.merchantId(),
                                       .key = context.key(),
                                       .request = *std::move(request),
                                       .hash = hash,
                                       .wait = context.wait(),
-                                      .onResponse = context.onResponse("/withdrawals")});
+                                      .onResponse = context.onResponse("/withdrawals", amount)});
     return {};
 }
 

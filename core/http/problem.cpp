@@ -35,6 +35,7 @@ constexpr std::array kTable{
     ProblemRow{T::KeyInFlight, "key-in-flight", 409, "The first request with this key still runs", SameKey, 1},
     ProblemRow{T::DuplicateOperation, "duplicate-operation", 409, "This operation has a payment already", Never, 0},
     ProblemRow{T::KeyExpired, "key-expired", 409, "The key was used and its answer has expired", Never, 0},
+    ProblemRow{T::CursorExpired, "cursor-expired", 410, "Events after this cursor have expired", Never, 0},
     ProblemRow{T::NotRefundable, "not-refundable", 409, "The payment is not Completed", SameKey, 0},
     ProblemRow{T::RefundExceeds, "refund-exceeds", 409, "More than is left of the payment", SameKey, 0},
     ProblemRow{T::WrongStatus, "wrong-status", 409, "The payment's status does not allow this", SameKey, 0},

@@ -40,6 +40,7 @@ enum class ProblemType : std::uint8_t {
     KeyInFlight,
     DuplicateOperation,
     KeyExpired,
+    CursorExpired,
     NotRefundable,
     RefundExceeds,
     WrongStatus,

@@ -3,6 +3,7 @@
 #include "core/base/json.h"
 #include "tests/support/engine_lab.h"
 #include "tests/support/test_main.h"
+#include "tests/support/webhook_receiver.h"
 
 #include <QRegularExpression>
 #include <QTest>
@@ -208,6 +209,7 @@ private:
     void payInVain();
     void askBadly();
     void ask();
+    void readEvents();
     Complaints complaintsOf(const Exchange& exchange) const;
 
     std::unique_ptr<EngineLab> m_lab;
@@ -223,6 +225,7 @@ void OpenApiTest::initTestCase()
     m_lab = std::make_unique<EngineLab>(
         LabOptions{.providerArguments = {"--timeout", kLongTimeout, "--features", "authorize,checkout,withdraw"}});
     m_document = parseJson(m_lab->send("GET", "/openapi.json", {}).body).value();
+    m_lab->admin({"merchant", "set", "--name", "shop", "--events", "on"}, "name");
     const BankHold hold(*m_lab, R"({"rules":[{"when":{"amount":"41.00"},"do":"decline"},
                                              {"when":{"amount":"31.00"},"do":"capture","hold":"after"},
                                              {"when":{"amount":"32.00"},"do":"pending"}]})");
@@ -231,6 +234,7 @@ void OpenApiTest::initTestCase()
     moveMoney();
     payInVain();
     askBadly();
+    readEvents();
     ask();
 }
 
@@ -252,7 +256,7 @@ void OpenApiTest::pay()
         return m_exchanges.back().reply;
     };
     const std::string key = freshKey();
-    const std::string body = payment("10.00", "TRY", R"("metadata":{"order":"A-7"})");
+    const std::string body = payment("10.00", "TRY", R"("description":"d","metadata":{"order":"A-7"})");
     const Reply paid = post("paid", 201, body, key);
     m_paid = paid.member("operationId");
     post("paid, replayed", 201, body, key);
@@ -401,6 +405,25 @@ void OpenApiTest::askBadly()
          m_lab->send("GET", "/openapi.json", {"X-Long: " + std::string(17 * 1024, 'x')}));
 }
 
+void OpenApiTest::readEvents()
+{
+    QVERIFY(m_lab->becomes("select count(*) from tekil.outbox_message", "0"));
+    const Texts mine{"Authorization: Bearer " + m_lab->apiKey()};
+    const WebhookReceiver receiver;
+    note("test event, no endpoint", "post", "/events/test", 404, m_lab->send("POST", "/events/test", mine));
+    m_lab->admin({"merchant", "webhook", "--name", "shop", "--url", receiver.url(), "--allow-private"}, "secret");
+    note("test event", "post", "/events/test", 202, m_lab->send("POST", "/events/test", mine));
+    const std::string path = "/events/" + m_exchanges.back().reply.member("id");
+    note("event", "get", "/events/{eventId}", 200, m_lab->get(path));
+    note("event, resent", "post", "/events/{eventId}/resend", 202, m_lab->send("POST", path + "/resend", mine));
+    m_lab->admin({"merchant", "webhook", "--name", "shop", "--off"}, "discarded");
+    const std::string cursor = m_lab->get("/events?limit=1").member("nextCursor");
+    m_lab->owner(
+        "insert into tekil.event_purge select merchant_id, max(position) from tekil.merchant_event group by 1");
+    note("events, expired", "get", "/events", 410, m_lab->get("/events?cursor=" + cursor));
+    m_lab->owner("delete from tekil.event_purge");
+}
+
 void OpenApiTest::ask()
 {
     const char* const byId = "/payments/{operationId}";
@@ -409,13 +432,18 @@ void OpenApiTest::ask()
     note("paid, by id", "get", byId, 200, m_lab->get("/payments/" + m_paid));
     note("failed, by id", "get", byId, 200, m_lab->get("/payments/" + m_failed));
     note("waiting, by id", "get", byId, 200, m_lab->get("/payments/" + m_waiting));
-    note("failed, by key", "get", "/payments", 200, m_lab->get("/payments?idempotencyKey=" + key));
+    note("failed, by key", "get", byId, 200, m_lab->get("/payments?idempotencyKey=" + key));
     note("paid, by id, head", "head", byId, 200, head("/payments/" + m_paid));
     note("nothing, head", "head", byId, 404, head("/payments/1"));
     note("failed, by key, head", "head", "/payments", 200, head("/payments?idempotencyKey=" + key));
+    for (const std::string& used : Texts{key, "t1", "w1", "never"})
+        note(("operation " + used.substr(0, 5)).c_str(), "get", "/operations", 200,
+             m_lab->get("/operations?idempotencyKey=" + used));
+    note("a key of another kind", "get", "/refunds", 409, m_lab->get("/refunds?idempotencyKey=t1"));
     note("list, head", "head", "/payments", 200, head("/payments"));
     note("bad filter, head", "head", "/payments", 400, head("/payments?status=Paid"));
-    for (const char* list : {"/payments", "/refunds", "/transfers", "/withdrawals", "/disputes", "/balances"}) {
+    for (const char* list :
+         {"/payments", "/refunds", "/transfers", "/withdrawals", "/disputes", "/balances", "/accounts", "/events"}) {
         note(list, "get", list, 200, m_lab->get(list));
         note((list + std::string(", bad cursor")).c_str(), "get", list, 400,
              m_lab->get(list + std::string("?cursor=1")));

@@ -108,7 +108,7 @@ void RefundsTest::aRefundIsGivenBackOnceAndItsAnswerRepeated()
     QCOMPARE(leftOf(m_payment), std::string("0/4000"));
     QCOMPARE(m_lab->get(location).body, first.body);
     QCOMPARE(m_lab->get("/payments/" + m_payment + "/refunds/" + m_payment).status, 404);
-    QCOMPARE(m_lab->get("/payments?idempotencyKey=" + key).status, 404); // no payment has it
+    QCOMPARE(m_lab->get("/payments?idempotencyKey=" + key).status, 409); // a refund has it
 }
 
 void RefundsTest::refundsAreOffUntilTheyAreAllowed()
@@ -319,7 +319,7 @@ void RefundsTest::badRequestsAreRefused_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::addColumn<QByteArray>("problem");
-    const std::pair<const char*, const char*> rows[]{{"{}", "request-invalid"},
+    const std::pair<const char*, const char*> rows[]{{"{\"amount\":null}", "request-invalid"},
                                                      {"[]", "request-invalid"},
                                                      {R"({"amount":true})", "request-invalid"},
                                                      {R"({"amount":0})", "amount-invalid"},

@@ -20,7 +20,7 @@ private Q_SLOTS:
     {
         QVERIFY(api::findRoute("HEAD", "/disputes") != nullptr);
         QCOMPARE(api::findRoute("HEAD", "/disputes"), api::findRoute("GET", "/disputes"));
-        QVERIFY(api::findRoute("HEAD", "/accounts") == nullptr);
+        QVERIFY(api::findRoute("HEAD", "/payments/1/capture") == nullptr);
         QVERIFY(api::findRoute("get", "/disputes") == nullptr);
     }
 
@@ -29,7 +29,7 @@ private Q_SLOTS:
         QCOMPARE(api::allowedMethods("/payments"), std::string("GET, HEAD, POST"));
         QCOMPARE(api::allowedMethods("/payments/p/refunds"), std::string("GET, HEAD, POST"));
         QCOMPARE(api::allowedMethods("/payments/"), std::string("GET, HEAD"));
-        QCOMPARE(api::allowedMethods("/accounts"), std::string("POST"));
+        QCOMPARE(api::allowedMethods("/payments/1/capture"), std::string("POST"));
         for (const char* unknown : {"", "/", "payments", "//payments", "/Payments", "/paymentsx", "/payments/p/",
                                     "/payments/p/entries", "/payments/p/refunds/r/", "/accounts/1/entries/2"})
             QVERIFY2(api::allowedMethods(unknown).empty(), unknown);
