@@ -39,12 +39,12 @@ struct NextRelease {
         migrations.push_back({last + 2, "upgrade_mark_index", "index", kIndex});
         migrations.push_back({last + 3, "upgrade_mark_backfill", "backfill", kBackfill});
         addMark(routines, "compact/complete_charges", completeCharges);
-        addMark(routines, "payments/finish_charges", finishCharges);
+        addMark(routines, "payments/end_charges", endCharges);
     }
 
     std::vector<sql::Migration> migrations{sql::kMigrations.begin(), sql::kMigrations.end()};
     std::vector<sql::Routine> routines{sql::kRoutines.begin(), sql::kRoutines.end()};
-    std::string completeCharges, finishCharges;
+    std::string completeCharges, endCharges;
 };
 
 } // namespace
