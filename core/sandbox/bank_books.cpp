@@ -80,6 +80,8 @@ std::vector<SettledRow> rowsOf(const std::deque<BankEntry>& entries, const BankP
             continue;
         rows.push_back({entry.bookedAtUs, &entry, entry.bookingType(),
                         isPayment(entry.operation.kind) ? entry.bookedMinor : -entry.bookedMinor});
+        if (entry.isDisputed())
+            rows.push_back({entry.bookedAtUs, &entry, "chargeback", -entry.bookedMinor});
         if (entry.returnedAtUs > 0)
             rows.push_back({entry.returnedAtUs, &entry, "withdrawal_return", entry.bookedMinor});
     }
@@ -157,6 +159,21 @@ std::string entryJson(const BankEntry& entry)
     return json.take();
 }
 
+std::string disputeJson(const BankEntry& payment)
+{
+    const BankOperation& operation = payment.operation;
+    return JsonWriter()
+        .member("providerReference", payment.reference)
+        .member("operationId", operation.operationId)
+        .member("status", "disputed")
+        .member("disputeReference", "DSP-" + std::to_string(payment.number()))
+        .member("amount", decimalFromMinor(payment.bookedMinor, operation.currency.exponent()))
+        .member("currency", operation.currency.code())
+        .member("reason", "fraudulent")
+        .member("evidenceDueAt", rfc3339(payment.evidenceDueUs()))
+        .take();
+}
+
 BankEntry* BankBooks::ofKey(const std::string& key, std::optional<std::chrono::milliseconds> forgetAfter)
 {
     const auto known = m_byKey.find(key);
@@ -203,7 +220,7 @@ BankEntry* BankBooks::targetOf(const BankOperation& operation) const
 std::string_view BankBooks::reasonToDecline(const BankOperation& operation, std::int64_t atUs) const
 {
     if (isPayment(operation.kind) || operation.kind == BankKind::Withdrawal)
-        return operation.cardDeclineCode;
+        return operation.card.declineCode;
     if (endsHold(operation.kind)) {
         const BankEntry* payment = targetOf(operation);
         return payment && payment->operation.currency == operation.currency ? conflictOf(operation, *payment, atUs)

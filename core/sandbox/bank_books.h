@@ -44,6 +44,9 @@ struct BankEntry {
     std::size_t number() const; // its place among all entries, from 1
     // Captured money is booked on its payment's entry.
     bool isInBooks() const { return status == BankStatus::Booked && bookedMinor > 0 && !endsHold(operation.kind); }
+    // The dispute takes all the money back at the instant of booking, and is never decided.
+    bool isDisputed() const { return operation.card.isDisputed && isInBooks(); }
+    std::int64_t evidenceDueUs() const { return bookedAtUs + std::chrono::microseconds(std::chrono::days(7)).count(); }
     bool isOpen() const { return status == BankStatus::Awaiting || status == BankStatus::Authorized; } // or expired
     BankStatus statusAt(std::int64_t atUs) const { return isOpen() && atUs >= untilUs ? BankStatus::Expired : status; }
     // Instalments cost the customer 1% each.
@@ -61,6 +64,7 @@ struct BankEntry {
 // The generic protocol's status and object, as they are now.
 std::string_view statusOf(const BankEntry& entry);
 std::string entryJson(const BankEntry& entry);
+std::string disputeJson(const BankEntry& payment);
 
 std::string csvLine(std::initializer_list<std::string_view> fields);
 

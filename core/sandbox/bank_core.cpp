@@ -1,5 +1,9 @@
 #include "core/sandbox/bank_core.h"
 
+#include "core/sandbox/dialects/iyzico_dialect.h"
+
+#include <spdlog/spdlog.h>
+
 #include <utility>
 
 namespace tekil::sandbox {
@@ -18,8 +22,11 @@ void BankCore::operate(BankCall call, const Responder& responder)
         ++(operation.kind == BankKind::Charge   ? books.counts.requests
            : operation.kind == BankKind::Refund ? books.counts.refundRequests
                                                 : books.counts.stepRequests);
-        if (const BankRule* found = rules.decide(operation,
-                                                 ++m_attempts[indexOf(operation.kind)][operation.operationId]))
+        const std::int64_t attempt = ++m_attempts[indexOf(operation.kind)][operation.operationId];
+        // These cards bypass the script, or the demo's random faults would change their outcome.
+        if (operation.card.losesResponse || operation.card.isDisputed)
+            rule.act = operation.card.losesResponse && attempt == 1 ? BankAct::Drop : BankAct::Capture;
+        else if (const BankRule* found = rules.decide(operation, attempt))
             rule = *found;
     }
     later(rule.delayBeforeBooking ? rule.delayMs : 0,
@@ -146,6 +153,9 @@ void BankCore::record(const BankEntry& entry)
         journal->write(entry);
     if (events && entry.isOpen())
         announceExpiry(entry);
+    const bool hasCaptured = entry.operation.kind == BankKind::Capture && entry.status == BankStatus::Booked;
+    if (const BankEntry& payment = hasCaptured && entry.payment ? *entry.payment : entry; payment.isDisputed())
+        announceDispute(payment);
 }
 
 void BankCore::announce(const BankEntry& entry)
@@ -166,6 +176,21 @@ void BankCore::announceExpiry(const BankEntry& payment)
                      if (payment.isOpen() && payment.untilUs == untilUs)
                          self->announce(payment);
                  });
+}
+
+void BankCore::announceDispute(const BankEntry& payment)
+{
+    constexpr std::chrono::seconds kDelay{2}; // the merchant should see the payment complete first
+    const bool isGeneric = !payment.merchantReference.starts_with("pi_") && payment.merchantReference != kIyzicoMark;
+    if (!events || !isGeneric) {
+        spdlog::info("payment {} is disputed; no event is sent, so the dispute is only in the settlement report",
+                     payment.operation.operationId);
+        return;
+    }
+    m_loop.after(kDelay, [weak = std::weak_ptr(events), body = disputeJson(payment)] {
+        if (const auto sender = weak.lock())
+            sender->send(body);
+    });
 }
 
 void BankCore::hold(std::uint64_t epoch, Step step)

@@ -53,11 +53,12 @@ private:
     void proceed(const BankCall& call, const BankRule& rule, std::uint64_t epoch, const http::Responder& responder);
     http::Response book(const BankCall& call, const BankRule& rule, std::uint64_t epoch);
     void scheduleEffects(BankEntry& entry, const BankRule& rule, std::uint64_t epoch); // under the lock
-    // These four run under the lock.
+    // These five run under the lock.
     bool publishIf(bool hasChanged, const BankEntry& entry);
     void record(const BankEntry& entry);
     void announce(const BankEntry& entry);
     void announceExpiry(const BankEntry& payment);
+    void announceDispute(const BankEntry& payment);
     void hold(std::uint64_t epoch, Step step);
     void addHold(Step step); // under the lock
     std::vector<Step> takeHolds();

@@ -81,6 +81,8 @@ std::string lineOf(const BankEntry& entry)
         json.number("untilUs", entry.untilUs);
     if (operation.kind == BankKind::Withdrawal)
         json.member("destination", operation.destination).number("returnedAtUs", entry.returnedAtUs);
+    if (operation.card.isDisputed)
+        json.boolean("isDisputed", true);
     if (operation.itemsMinor.size() > 1)
         json.raw("itemsMinor", numbersJson(operation.itemsMinor));
     if (operation.kind == BankKind::Checkout)
@@ -156,6 +158,7 @@ std::optional<BankEntry> entryOf(std::string_view text)
         entry.untilUs = read.number("untilUs");
     if (line->find("instalments"))
         entry.instalments = read.number("instalments");
+    entry.operation.card.isDisputed = line->at("isDisputed").boolean;
     entry.isDebit = line->at("isDebit").boolean;
     if (*kind == BankKind::Withdrawal) {
         entry.operation.destination = read.text("destination");

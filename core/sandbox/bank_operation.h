@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/currency.h"
+#include "core/sandbox/test_cards.h"
 
 #include <array>
 #include <cstddef>
@@ -68,7 +69,7 @@ struct BankOperation {
     BankPage page = {}; // of a capture or cancellation, at most the token of the page that it acts on
     std::string destination = {}; // of a withdrawal
     std::vector<std::int64_t> itemsMinor = {}; // the prices in an iyzico basket
-    std::string cardDeclineCode = {}; // of a test card that is always declined
+    TestCard card = {}; // of a token payment
 };
 
 // The same but for its key.

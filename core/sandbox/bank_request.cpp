@@ -186,7 +186,7 @@ Result<BankOperation> readOperation(const http::Request& request, BankKind kind)
                          .currency = amount->currency(),
                          .page = *page,
                          .destination = *destination,
-                         .cardDeclineCode = declineCodeOfCard(body->at("paymentMethod").textOf("token"))};
+                         .card = testCardOf(body->at("paymentMethod").textOf("token"))};
 }
 
 Result<std::int64_t> readSendBefore(const http::Request& request)

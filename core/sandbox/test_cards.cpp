@@ -12,7 +12,7 @@ std::string storedCardToken(std::string_view number)
 }
 
 // The sources are "Testing" on docs.stripe.com and "Test Cards" on docs.iyzico.com.
-std::string declineCodeOfCard(std::string_view token)
+TestCard testCardOf(std::string_view token)
 {
     static const std::map<std::string, std::string, std::less<>> kCodes{
         {"tok_declined", "do_not_honor"},
@@ -26,7 +26,9 @@ std::string declineCodeOfCard(std::string_view token)
         {storedCardToken("4127111111111113"), "10041"},
         {storedCardToken("4125111111111115"), "10054"}};
     const auto found = kCodes.find(token);
-    return found == kCodes.end() ? std::string() : found->second;
+    return {.declineCode = found == kCodes.end() ? std::string() : found->second,
+            .losesResponse = token == "tok_timeout",
+            .isDisputed = token == "tok_disputed" || token == "pm_card_createDispute"};
 }
 
 } // namespace tekil::sandbox

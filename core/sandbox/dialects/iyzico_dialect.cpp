@@ -191,7 +191,7 @@ Routed callOf(const BankScript& script, BankKind kind, const JsonValue& body, co
                                   .currency = *currency,
                                   .page = std::move(page),
                                   .itemsMinor = itemPricesOf(body),
-                                  .cardDeclineCode = declineCodeOfCard(body.at("paymentCard").textOf("cardToken"))},
+                                  .card = testCardOf(body.at("paymentCard").textOf("cardToken"))},
                     .intercept = [] { return std::nullopt; },
                     .respond = [&script](const BankEntry& entry) { return responseTo(script, entry); },
                     .fail = [id](int status, const std::string& code) { return scriptedFailure(status, code, id); }};

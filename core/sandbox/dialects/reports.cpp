@@ -88,7 +88,9 @@ StripeObject transactionOf(StripeObject object, const std::string& currency, con
 {
     JsonWriter json = startStripeObject(object, "balance_transaction", currency);
     json.number("amount", amounts.gross).number("fee", amounts.fee).number("net", amounts.gross - amounts.fee);
-    json.member("type", category == "payout_reversal" ? "payout_failure" : category);
+    json.member("type", category == "payout_reversal" ? "payout_failure"
+                        : category == "dispute"       ? "adjustment"
+                                                      : category);
     json.member("reporting_category", category).member("status", "available");
     object.json = json.number("available_on", object.created).raw("source", source).take();
     return object;
@@ -146,6 +148,19 @@ void addManualPayout(const BankEntry& entry, bool expands, StripeAccount& accoun
         add("txn_failure_" + payout.id, entry.returnedAtUs, units, "payout_reversal");
 }
 
+std::string disputeIdOf(const BankEntry& payment)
+{
+    return "du_" + std::to_string(payment.number());
+}
+
+StripeObject disputeTransactionOf(const BankEntry& payment, const std::string& source)
+{
+    const std::string currency(payment.operation.currency.code());
+    const std::int64_t created = payment.bookedAtUs / 1'000'000;
+    return transactionOf({"txn_" + disputeIdOf(payment), payoutId(created / kSecondsPerDay, currency), created, {}},
+                         currency, {-stripeAmountsOf(payment).gross, 0}, "dispute", source);
+}
+
 // A day that has ended is one payout in each currency, unless its refunds and withdrawals outweigh its charges.
 StripeAccount stripeAccountOf(const BankBooks& books, bool expands)
 {
@@ -175,6 +190,11 @@ StripeAccount stripeAccountOf(const BankBooks& books, bool expands)
             account.transactions.push_back(transactionOf({"txn_rest_" + number, payout, created, {}}, currency,
                                                          {-released, 0}, "partial_capture_reversal", object));
         nets[{day, currency}] += amounts.gross - amounts.fee;
+        if (!entry.isDisputed())
+            continue;
+        account.transactions.push_back(
+            disputeTransactionOf(entry, expands ? stripeDisputeJson(entry) : quoteJson(disputeIdOf(entry))));
+        nets[{day, currency}] -= amounts.gross;
     }
     for (const auto& [key, net] : nets) {
         const auto& [day, currency] = key;
@@ -235,6 +255,18 @@ http::Response stripeBalanceTransactions(const BankBooks& books, const http::Req
         return parameter.first.starts_with("expand[") && parameter.second == "data.source";
     });
     return stripePage(stripeAccountOf(books, expands).transactions, request);
+}
+
+std::string stripeDisputeJson(const BankEntry& payment)
+{
+    const StripeObject dispute{disputeIdOf(payment), {}, payment.bookedAtUs / 1'000'000, {}};
+    JsonWriter json = startStripeObject(dispute, "dispute", std::string(payment.operation.currency.code()));
+    json.number("amount", stripeAmountsOf(payment).gross).boolean("livemode", false);
+    json.member("charge", "ch_" + std::to_string(payment.number())).member("payment_intent", payment.merchantReference);
+    json.member("status", "needs_response").member("reason", "fraudulent");
+    json.raw("evidence_details", JsonWriter().number("due_by", payment.evidenceDueUs() / 1'000'000).take());
+    json.raw("balance_transactions", "[" + disputeTransactionOf(payment, quoteJson(dispute.id)).json + "]");
+    return json.take();
 }
 
 std::string stripePayoutJson(const BankEntry& withdrawal)
@@ -298,12 +330,17 @@ std::string stripeReport(const BankBooks& books, const BankPeriod& period)
                         amounts.fee, amounts.net, entry->bookingType(), (isRefund ? "re_" : "ch_") + number,
                         entry->merchantReference, isRefund ? operation.originalOperationId : operation.operationId,
                         "po_" + payoutOf(period), paidAt});
-        if (releasedMinor(*entry) == 0)
-            continue;
-        const std::string rest = Money(-releasedMinor(*entry), operation.currency).decimal();
-        csv += csvLine({"txn_rest_" + number, timeOf(entry->bookedAtUs), paidAt, operation.currency.code(), rest, "0",
-                        rest, "partial_capture_reversal", "ch_" + number, entry->merchantReference,
-                        operation.operationId, "po_" + payoutOf(period), paidAt});
+        const auto deduct = [&](const std::string& id, std::int64_t minor, std::string_view category,
+                                const std::string& source) {
+            const std::string amount = Money(-minor, operation.currency).decimal();
+            csv += csvLine({id, timeOf(entry->bookedAtUs), paidAt, operation.currency.code(), amount, "0", amount,
+                            category, source, entry->merchantReference, operation.operationId, "po_" + payoutOf(period),
+                            paidAt});
+        };
+        if (releasedMinor(*entry) != 0)
+            deduct("txn_rest_" + number, releasedMinor(*entry), "partial_capture_reversal", "ch_" + number);
+        if (entry->isDisputed())
+            deduct("txn_" + disputeIdOf(*entry), entry->bookedMinor, "dispute", disputeIdOf(*entry));
     }
     return csv;
 }
@@ -314,18 +351,19 @@ std::string iyzicoReport(const BankBooks& books, const BankPeriod& period)
                                "basketId", "paidPrice", "transactionCurrency", "iyziCommissionFee",
                                "iyziCommissionRateAmount", "merchantPayoutAmount", "settlementCurrency",
                                "settlementReferenceCode", "settlementResolveDate", "installment"});
-    for (const auto& [entry, charge, item] : iyzicoRowsOf(books, period)) {
-        const BankOperation& operation = entry->operation;
-        const bool isRefund = operation.kind == BankKind::Refund;
-        const Amounts amounts = amountsOf(*entry, item.paidMinor);
-        csv += csvLine({timeOf(entry->bookedAtUs + kIstanbulUs),
-                        isRefund         ? "refund"
-                        : entry->hasHeld ? "postauth"
-                                         : "auth",
-                        std::to_string(charge->number()), item.id, operation.operationId, charge->operation.operationId,
-                        amounts.gross, operation.currency.code(), "0", amounts.fee, amounts.net,
-                        operation.currency.code(), "R" + payoutOf(period), timeOf(period.endUs - 1),
-                        std::to_string(charge->instalments)});
+    const auto add = [&](const IyzicoRow& row, std::string_view type, const Amounts& amounts) {
+        const BankOperation& operation = row.entry->operation;
+        csv += csvLine({timeOf(row.entry->bookedAtUs + kIstanbulUs), type, std::to_string(row.charge->number()),
+                        row.item.id, operation.operationId, row.charge->operation.operationId, amounts.gross,
+                        operation.currency.code(), "0", amounts.fee, amounts.net, operation.currency.code(),
+                        "R" + payoutOf(period), timeOf(period.endUs - 1), std::to_string(row.charge->instalments)});
+    };
+    for (const IyzicoRow& row : iyzicoRowsOf(books, period)) {
+        const BankEntry& entry = *row.entry;
+        const Amounts amounts = amountsOf(entry, row.item.paidMinor);
+        add(row, entry.operation.kind == BankKind::Refund ? "refund" : entry.hasHeld ? "postauth" : "auth", amounts);
+        if (entry.isDisputed())
+            add(row, "chargeback", {amounts.gross, "0", amounts.gross});
     }
     return csv;
 }

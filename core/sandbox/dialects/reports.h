@@ -13,6 +13,7 @@ std::string iyzicoReport(const BankBooks& books, const BankPeriod& period); // t
 
 // The same bookings as the providers' APIs list them. Each UTC day is paid out at its end.
 http::Response stripeBalanceTransactions(const BankBooks& books, const http::Request& request);
+std::string stripeDisputeJson(const BankEntry& payment);
 // A withdrawal that came as a Stripe payout has this merchantReference.
 inline constexpr std::string_view kStripePayoutMark = "po_";
 std::string stripePayoutJson(const BankEntry& withdrawal);

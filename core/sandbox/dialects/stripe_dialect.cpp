@@ -20,6 +20,7 @@ namespace {
 
 constexpr std::string_view kIntents = "/v1/payment_intents";
 constexpr std::string_view kSessions = "/v1/checkout/sessions";
+constexpr std::string_view kOfDispute = "/v1/disputes/du_";
 constexpr std::string_view kOfPayout = "/v1/payouts/po_";
 constexpr std::string_view kOfRefund = "/v1/refunds/re_";
 
@@ -130,6 +131,12 @@ std::string refundJson(const BankEntry& entry)
     return json.member("status", entry.status == BankStatus::Booked ? "succeeded" : "pending").take();
 }
 
+Response disputeResponse(const BankEntry* payment)
+{
+    return payment && payment->isDisputed() ? http::jsonResponse(200, stripeDisputeJson(*payment))
+                                            : invalid("resource_missing");
+}
+
 std::string fingerprintOf(const Request& request)
 {
     return request.path + "?" + request.body;
@@ -170,6 +177,8 @@ StripeDialect::Routed StripeDialect::dispatch(const Request& request)
         return entry && isStripeRefund(*entry) ? http::jsonResponse(200, refundJson(*entry))
                                                : invalid("resource_missing");
     }
+    if (path.starts_with(kOfDispute))
+        return disputeResponse(m_bank.books.ofNumber(path.substr(kOfDispute.size())));
     if (path.starts_with(kSessions))
         return routeSession(request);
     if (path == kIntents && isPost)
@@ -276,7 +285,8 @@ Response StripeDialect::create(const Request& request)
     const std::int64_t minor = currency ? stripeMinorOf(form, *currency) : 0;
     if (minor == 0 || valueOf(form, "metadata[operation_id]").empty() || !valueOf(form, "confirm").empty())
         return invalid("parameter_invalid");
-    if (!valueOf(form, "payment_method").starts_with("pm_"))
+    const std::string token = valueOf(form, "payment_method");
+    if (!token.starts_with("pm_") && testCardOf(token) == TestCard())
         return error(400, "invalid_request_error", "resource_missing");
     const std::string id = "pi_" + hex(randomToken(9));
     const BankOperation operation{.kind = valueOf(form, "capture_method") == "manual" ? BankKind::Authorization
@@ -287,7 +297,7 @@ Response StripeDialect::create(const Request& request)
                                   .merchantReference = id,
                                   .amountMinor = minor,
                                   .currency = *currency,
-                                  .cardDeclineCode = declineCodeOfCard(valueOf(form, "payment_method"))};
+                                  .card = testCardOf(token)};
     return store(request, http::jsonResponse(200, intentJson(m_intents.emplace(id, Intent{operation}).first->second)));
 }
 

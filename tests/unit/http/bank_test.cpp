@@ -135,6 +135,7 @@ private Q_SLOTS:
     void pageIsPaidOnceAndShowsMerchantTextAsText();
     void pagesAndHoldsExpireAndAreAnnounced();
     void holdsAndPagesSurviveARestart();
+    void aHoldIsStillDisputedAfterARestart();
     void chargeIsBookedOnceForItsKey();
     void sameKeyWithAnotherPayloadIsRefused();
     void inquiryTellsTheCharge();
@@ -969,6 +970,19 @@ void BankTest::pagesAndHoldsExpireAndAreAnnounced()
     QVERIFY(desk.bank->actAsCustomer(desk.checkout("q", "manual"), CustomerAction::Approve));
     QTRY_COMPARE(expired.load(), 2);
     QTRY_COMPARE(authorized.load(), 1);
+}
+
+void BankTest::aHoldIsStillDisputedAfterARestart()
+{
+    const QTemporaryDir folder;
+    const std::filesystem::path books = folder.path().toStdString() + "/books";
+    JsonWriter body;
+    body.member("merchantReference", "INV-1").raw("paymentMethod", R"({"token":"tok_disputed"})");
+    QCOMPARE(statusOf(Desk("{}", books).post("/authorizations", "hold", body, "10.00")), 201);
+    Desk desk("{}", books);
+    QCOMPARE(desk.step("/captures", "capture", "hold", "6.00"), std::string("captured"));
+    const std::string file = desk.bank->settlementFile(0, wallClockUs()).value();
+    QVERIFY2(file.find("chargeback,BNK-0000000001,hold,INV-1,-6.00,TRY,") != std::string::npos, file.c_str());
 }
 
 void BankTest::holdsAndPagesSurviveARestart()
