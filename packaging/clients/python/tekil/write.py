@@ -1,0 +1,151 @@
+"""One write, taken through the procedure of docs/integration.md#retry-procedure."""
+import json
+import re
+from collections.abc import Mapping
+from decimal import Decimal, InvalidOperation
+from urllib.parse import quote
+
+from .bodies import Json
+from .results import Conflict, Failed, PaymentResult, Pending, Rejected, classify, classify_step
+from .transport import Backoff, Response, TekilError, Transport
+
+# kind: the last segment of its route, and the member that holds its object's id
+KINDS = {"payment": ("payments", "operationId"), "capture": ("capture", "operationId"),
+         "cancellation": ("cancel", "operationId"), "refund": ("refunds", "refundId"),
+         "account": ("accounts", "accountId"), "transfer": ("transfers", "transferId"),
+         "withdrawal": ("withdrawals", "withdrawalId")}
+IDENTIFYING = ("currency", "invoiceId", "reference", "customerId", "accountId", "fromAccountId", "toAccountId")
+LONGEST_SERVER_WAIT_SECONDS = 10
+
+
+def quote_key(key: str) -> str:
+    """The RFC 8941 form, in which every key arrives unchanged."""
+    if not re.fullmatch(r"[ -~]{1,255}", key):
+        raise ValueError("an idempotency key is 1 to 255 printable ASCII characters")
+    return json.dumps(key)
+
+
+def lookup_path(key: str) -> str:
+    return f"/operations?idempotencyKey={quote(quote_key(key), safe='')}"
+
+
+def is_same_amount(one: object, other: object) -> bool:
+    try:
+        return Decimal(str(one)) == Decimal(str(other))
+    except InvalidOperation:
+        return False
+
+
+def paid_amount(data: Json) -> object:
+    """A partial capture or a correction changes the amount. A surcharge is the provider's addition."""
+    if data.get("correction"):
+        return data["correction"].get("amount")
+    has_surcharge = not is_same_amount(data.get("surcharge", 0), 0)
+    return data.get("amount") if has_surcharge else data.get("chargedAmount", data.get("amount"))
+
+
+class Write:
+    def __init__(self, transport: Transport, kind: str, key: str, request: Mapping[str, object],
+                 payment_id: str | None = None) -> None:
+        self._transport, self._kind, self._key, self._payment_id = transport, kind, key, payment_id
+        self._body = json.dumps(request).encode()
+        self._request: Json = json.loads(self._body)
+        segment, self._id_member = KINDS[kind]
+        self._parent = "" if payment_id is None else f"/payments/{quote(payment_id, safe='')}"
+        self._path = f"{self._parent}/{segment}"
+        self._is_step = kind in ("capture", "cancellation")
+        self._should_poll = False
+        self._is_key_used = False
+        self._unanswered_sends = 0
+
+    def run(self, backoff: Backoff) -> PaymentResult:
+        latest = None
+        while True:
+            response = None
+            try:
+                result = self._poll() if self._should_poll else None
+                if result is None:
+                    result = self._send(int(min(backoff.remaining_seconds(), LONGEST_SERVER_WAIT_SECONDS)))
+            except TekilError as error:
+                result, response = Pending(str(error)), error.response
+            if not isinstance(result, Pending):
+                return result
+            latest = result.latest or latest
+            is_locked_out = response and response.problem in ("unauthorized", "forbidden")
+            if is_locked_out or not backoff.pause(response):
+                return Pending(result.reason, latest)
+
+    def _look_up(self) -> Json | None:
+        found = self._transport.get(lookup_path(self._key), "operations")["operations"]
+        return found[0] if found else None
+
+    def _classify(self, status: str, data: Json) -> PaymentResult:
+        return classify_step(self._kind, status, data) if self._is_step else classify(self._kind, data)
+
+    def _poll(self) -> PaymentResult | None:
+        """None means: send again. Only that response shows that the key belongs to this very request."""
+        self._should_poll = False  # stays so if the lookup fails, as it does on an engine before 0.4
+        operation = self._look_up()
+        result = self._classify(operation["status"], operation["data"]) if operation else None
+        self._should_poll = isinstance(result, Pending)
+        return result if isinstance(result, Pending) else None
+
+    def _send(self, wait_seconds: int) -> PaymentResult:
+        self._unanswered_sends += 1
+        response = self._transport.post(self._path, quote_key(self._key), self._body, wait_seconds)
+        if response.status in (201, 202, 402) and self._id_member in response.body:
+            return self._on_accepted(response)
+        if response.problem and response.status < 500:
+            self._unanswered_sends -= 1
+        if not response.is_refusal:
+            raise TekilError(response)
+        if response.problem == "key-in-flight":
+            self._should_poll = True
+            return Pending("the first request with this key is still open")
+        if response.problem == "duplicate-operation":
+            return self._on_duplicate(self._transport.get(str(response.body.get("location")), self._id_member))
+        return self._on_refused(response)
+
+    def _on_accepted(self, response: Response) -> PaymentResult:
+        data = response.body
+        if "Idempotent-Replayed" in response.headers:  # the object may have changed since
+            location = self._parent if self._is_step else f"{self._path}/{data[self._id_member]}"
+            refusal = {name: data[name] for name in ("declineCode", "failureCode", "providerError") if name in data}
+            data = {**refusal, **self._transport.get(location, self._id_member)}
+        self._should_poll = True
+        return self._classify({201: "Completed", 202: "Processing", 402: "Failed"}[response.status], data)
+
+    def _on_duplicate(self, existing: Json) -> PaymentResult:
+        """Another key holds the invoice or reference."""
+        if existing.get("status") in ("Failed", "Canceled") and not existing.get("correction"):
+            return Pending("the duplicate has just ended unpaid, so the request can be sent again")
+        result = classify(self._kind, existing)
+        is_same = (self._matches(existing, existing.get("amount")) and self._matches(existing, paid_amount(existing))
+                   and all(self._request.get(name) == existing.get(name)
+                           for name in ("creditAccountId", "destination")))
+        return result if is_same and not isinstance(result, Failed) else Conflict(existing)
+
+    def _on_refused(self, response: Response) -> PaymentResult:
+        """A refusal says nothing about an earlier send, so the key decides."""
+        operation = self._look_up()
+        if operation is None:
+            if self._unanswered_sends or response.problem in ("key-expired", "payload-mismatch"):
+                return Pending(f"an earlier send may still take effect; the last one got {TekilError(response)}")
+            return Rejected(response.body)
+        data = operation["data"]
+        if response.problem == "key-expired":
+            amount = data.get("chargedAmount", self._request.get("amount")) if self._is_step else data.get("amount")
+            is_same = operation["kind"] == self._kind and self._matches(data, amount)
+            return self._classify(operation["status"], data) if is_same else Conflict(data)
+        if response.problem == "payload-mismatch" or self._is_key_used:
+            return Conflict(data)
+        # An earlier send of this request may have taken the key since the refusal. It would now be replayed.
+        self._is_key_used = True
+        return self._send(0)
+
+    def _matches(self, data: Json, amount: object) -> bool:
+        request = self._request
+        return (("amount" not in request or is_same_amount(request["amount"], amount))
+                and (self._payment_id is None or self._payment_id.lower() == data.get("operationId"))
+                and all(str(request[name]) == str(data[name])
+                        for name in IDENTIFYING if name in request and name in data))
