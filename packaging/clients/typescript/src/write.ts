@@ -1,0 +1,163 @@
+// One write, taken through the procedure of docs/integration.md#retry-procedure.
+import type { Json, Kind, Operation, Problem, Resource } from './bodies.js';
+import { classify, classifyStep, conflict, pending, type AnyResult } from './results.js';
+import { describe, isRefusal, TekilError, type Backoff, type Response, type Transport } from './transport.js';
+
+const KINDS: Record<Kind, { segment: string; idMember: string }> = {
+  payment: { segment: 'payments', idMember: 'operationId' },
+  capture: { segment: 'capture', idMember: 'operationId' },
+  cancellation: { segment: 'cancel', idMember: 'operationId' },
+  refund: { segment: 'refunds', idMember: 'refundId' },
+  account: { segment: 'accounts', idMember: 'accountId' },
+  transfer: { segment: 'transfers', idMember: 'transferId' },
+  withdrawal: { segment: 'withdrawals', idMember: 'withdrawalId' },
+};
+const ACCEPTED: Record<number, string> = { 201: 'Completed', 202: 'Processing', 402: 'Failed' };
+const IDENTIFYING = ['currency', 'invoiceId', 'reference', 'customerId', 'accountId', 'fromAccountId', 'toAccountId'];
+const LONGEST_SERVER_WAIT_SECONDS = 10;
+
+/** The RFC 8941 form, in which every key arrives unchanged. */
+function quoteKey(key: string): string {
+  if (typeof key !== 'string' || !/^[ -~]{1,255}$/.test(key)) {
+    throw new TypeError('an idempotency key is 1 to 255 printable ASCII characters');
+  }
+  return JSON.stringify(key);
+}
+
+export const lookupPath = (key: string) => `/operations?idempotencyKey=${encodeURIComponent(quoteKey(key))}`;
+
+/** One text for each decimal value, without floating point: 1000, 1e3 and 1000.00 all give 1e3. */
+function canonical(amount: unknown): string {
+  const parts = /^(\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i.exec(String(amount));
+  if (!parts) return String(amount);
+  const [, whole, fraction = '', exponent = '0'] = parts;
+  const digits = (whole + fraction).replace(/0+$/, '');
+  return digits ? `${BigInt(digits)}e${Number(exponent) + whole.length - digits.length}` : '0';
+}
+
+/** A partial capture or a correction changes the amount. A surcharge is the provider's addition. */
+function paidAmount(data: Resource): unknown {
+  if (data.correction) return data.correction.amount;
+  return canonical(data.surcharge ?? 0) === '0' ? data.chargedAmount ?? data.amount : data.amount;
+}
+
+export class Write {
+  private readonly request: Json;
+  private readonly parent: string;
+  private readonly path: string;
+  private readonly idMember: string;
+  private readonly isStep: boolean;
+  private shouldPoll = false;
+  private isKeyUsed = false;
+  private unansweredSends = 0;
+
+  constructor(private transport: Transport, private kind: Kind, private key: string, request: Json, private paymentId?: string) {
+    this.request = JSON.parse(JSON.stringify(request)); // the caller may change its object between sends
+    this.parent = paymentId === undefined ? '' : `/payments/${encodeURIComponent(paymentId)}`;
+    this.path = `${this.parent}/${KINDS[kind].segment}`;
+    this.idMember = KINDS[kind].idMember;
+    this.isStep = kind === 'capture' || kind === 'cancellation';
+  }
+
+  async run(backoff: Backoff): Promise<AnyResult> {
+    let latest: Resource | undefined;
+    for (;;) {
+      let result: AnyResult | undefined;
+      let response: Response | undefined;
+      try {
+        if (this.shouldPoll) result = await this.poll();
+        result ??= await this.send(Math.floor(Math.min(backoff.remainingSeconds(), LONGEST_SERVER_WAIT_SECONDS)));
+      } catch (error) {
+        if (!(error instanceof TekilError)) throw error;
+        result = pending(error.message);
+        response = error.response;
+      }
+      if (result.outcome !== 'pending') return result;
+      latest = result.latest ?? latest;
+      const isLockedOut = response && ['unauthorized', 'forbidden'].includes(response.problem);
+      if (isLockedOut || !(await backoff.pause(response))) return pending(result.reason, latest);
+    }
+  }
+
+  private async lookUp(): Promise<Operation | undefined> {
+    return (await this.transport.get<{ operations: Operation[] }>(lookupPath(this.key), 'operations')).operations[0];
+  }
+
+  private classify(status: string, data: Resource): AnyResult {
+    return this.isStep ? classifyStep(this.kind, status, data) : classify(this.kind, data);
+  }
+
+  /** No result means: send again. Only that response shows that the key belongs to this very request. */
+  private async poll(): Promise<AnyResult | undefined> {
+    this.shouldPoll = false; // stays so if the lookup fails, as it does on an engine before 0.4
+    const operation = await this.lookUp();
+    const result = operation && this.classify(operation.status, operation.data);
+    this.shouldPoll = result?.outcome === 'pending';
+    return this.shouldPoll ? result : undefined;
+  }
+
+  private async send(waitSeconds: number): Promise<AnyResult> {
+    this.unansweredSends += 1;
+    const response = await this.transport.post(this.path, quoteKey(this.key), JSON.stringify(this.request), waitSeconds);
+    if (response.status in ACCEPTED && this.idMember in response.body) return this.onAccepted(response);
+    if (response.problem && response.status < 500) this.unansweredSends -= 1;
+    if (!isRefusal(response)) throw new TekilError(response);
+    if (response.problem === 'key-in-flight') {
+      this.shouldPoll = true;
+      return pending('the first request with this key is still open');
+    }
+    if (response.problem === 'duplicate-operation') {
+      return this.onDuplicate(await this.transport.get(String(response.body.location), this.idMember));
+    }
+    return this.onRefused(response);
+  }
+
+  private async onAccepted(response: Response): Promise<AnyResult> {
+    let data = response.body as Resource;
+    if (response.headers.get('Idempotent-Replayed')) { // the object may have changed since
+      const location = this.isStep ? this.parent : `${this.path}/${data[this.idMember]}`;
+      const refusal = Object.entries(data).filter(([name]) => ['declineCode', 'failureCode', 'providerError'].includes(name));
+      data = { ...Object.fromEntries(refusal), ...(await this.transport.get<Resource>(location, this.idMember)) };
+    }
+    this.shouldPoll = true;
+    return this.classify(ACCEPTED[response.status], data);
+  }
+
+  /** Another key holds the invoice or reference. */
+  private onDuplicate(existing: Resource): AnyResult {
+    if (['Failed', 'Canceled'].includes(existing.status) && !existing.correction) {
+      return pending('the duplicate has just ended unpaid, so the request can be sent again');
+    }
+    const result = classify(this.kind, existing);
+    const isSame = this.matches(existing, existing.amount) && this.matches(existing, paidAmount(existing))
+      && ['creditAccountId', 'destination'].every((name) => JSON.stringify(this.request[name]) === JSON.stringify(existing[name]));
+    return isSame && result.outcome !== 'failed' ? result : conflict(existing);
+  }
+
+  /** A refusal says nothing about an earlier send, so the key decides. */
+  private async onRefused(response: Response): Promise<AnyResult> {
+    const operation = await this.lookUp();
+    if (!operation) {
+      if (this.unansweredSends > 0 || ['key-expired', 'payload-mismatch'].includes(response.problem)) {
+        return pending(`an earlier send may still take effect; the last one got ${describe(response)}`);
+      }
+      return { outcome: 'rejected', problem: response.body as Problem };
+    }
+    const { kind, status, data } = operation;
+    if (response.problem === 'key-expired') {
+      const amount = this.isStep ? data.chargedAmount ?? this.request.amount : data.amount;
+      return kind === this.kind && this.matches(data, amount) ? this.classify(status, data) : conflict(data);
+    }
+    if (response.problem === 'payload-mismatch' || this.isKeyUsed) return conflict(data);
+    // An earlier send of this request may have taken the key since the refusal. It would now be replayed.
+    this.isKeyUsed = true;
+    return this.send(0);
+  }
+
+  private matches(data: Resource, amount: unknown): boolean {
+    const { request, paymentId } = this;
+    return (request.amount === undefined || canonical(request.amount) === canonical(amount))
+      && (paymentId === undefined || paymentId.toLowerCase() === data.operationId)
+      && IDENTIFYING.every((name) => !(name in request && name in data) || String(request[name]) === String(data[name]));
+  }
+}
