@@ -30,6 +30,8 @@ build|librabbitmq-dev|rabbitmq-c, with headers|has_library librabbitmq
 build|libsodium-dev|libsodium, with headers|has_library libsodium
 build|mold git curl ca-certificates tzdata locales fonts-lato fonts-hack qt6-translations-l10n||
 package|debhelper|debhelper|has_program dh
+package|python3-setuptools python3-wheel|setuptools 61 or later and wheel, for /usr/bin/python3|has_python_module setuptools wheel
+package|nodejs node-typescript|TypeScript 4.8 or later|has_program tsc
 check|spin|Spin|has_program spin
 check|xvfb|Xvfb|has_program Xvfb
 check|openssl|the openssl command|has_program openssl
@@ -51,6 +53,7 @@ ci|clang-19 libclang-rt-19-dev|Clang 19, with libFuzzer|has_program clang++-19
 ci|clang-format-19 clang-tidy-19|clang-format 19 and clang-tidy 19|has_program clang-format-19 clang-tidy-19
 ci|shellcheck flake8 mypy|ShellCheck, flake8 and mypy|has_program shellcheck flake8 mypy
 ci|nodejs npm|Node.js 18.18 or later, with npm|has_program node npm
+ci|python3-pip|pip, for /usr/bin/python3|has_python_module pip
 ci|chromium chromium-driver python3-selenium|Chromium, its driver and Selenium for Python|has_program chromium chromedriver
 ci|appstream desktop-file-utils systemd man-db lintian debootstrap||
 TABLE
@@ -72,6 +75,11 @@ absent_requirements() {
 has_program() {
   local program
   for program; do PATH=$PATH:/usr/sbin command -v "$program" || return; done
+}
+
+has_python_module() {
+  local module
+  for module; do /usr/bin/python3 -c "import $module" || return; done
 }
 
 has_library() {
