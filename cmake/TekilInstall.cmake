@@ -20,6 +20,9 @@ install(DIRECTORY packaging/cluster DESTINATION "${tekil_data}" USE_SOURCE_PERMI
 # The documents keep their places in the source tree, so that their links work.
 install(FILES README.md ARCHITECTURE.md CHANGELOG.md TYPE DOC)
 install(DIRECTORY docs TYPE DOC)
+# The example shop imports the Python client from here.
+install(DIRECTORY packaging/clients/python/tekil DESTINATION "${CMAKE_INSTALL_DOCDIR}/packaging/clients/python"
+  PATTERN __pycache__ EXCLUDE PATTERN py.typed EXCLUDE)
 install(DIRECTORY resources/help resources/settlement DESTINATION "${CMAKE_INSTALL_DOCDIR}/resources" PATTERN schema27 EXCLUDE)
 foreach(folder app/bank app/bench core/providers core/reconciliation/readers sql sql/routines/settlement/payouts
     sql/routines/settlement/staging)

@@ -1,36 +1,28 @@
 #!/usr/bin/env python3
-"""A one-product shop: it creates a checkout, and trusts only Tekil's signed webhook. See docs/first-payment.md."""
-import base64
-import hmac
-import json
+"""A one-product shop: it creates a checkout, and takes its result only from Tekil. See docs/first-payment.md."""
 import os
-import time
+import sys
 import uuid
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from urllib.request import Request, urlopen
+from pathlib import Path
 
-TEKIL = os.environ.get("TEKIL_URL", "http://127.0.0.1:8080")
+# Your own shop installs the client's wheel, and needs neither of these two lines.
+sys.path.insert(0, str(Path(__file__).resolve().parent / "../../packaging/clients/python"))
+sys.dont_write_bytecode = True
+import tekil  # noqa: E402
+
 PORT = int(os.environ.get("PORT", "8000"))
-API_KEY = os.environ["TEKIL_API_KEY"]
-WEBHOOK_KEY = base64.b64decode(os.environ["TEKIL_WEBHOOK_SECRET"].removeprefix("whsec_"))
-RESULTS = {"payment.completed": "Thank you, your order is paid.", "payment.failed": "The payment failed."}
-orders: dict[str, str] = {}  # order id: result, empty until the webhook comes
+WEBHOOK_SECRET = os.environ["TEKIL_WEBHOOK_SECRET"]
+RESULTS = {"Completed": "Thank you, your order is paid.", "Failed": "The payment failed.",
+           "Canceled": "The payment was canceled."}
+client = tekil.Tekil(os.environ.get("TEKIL_URL", "http://127.0.0.1:8080"), os.environ["TEKIL_API_KEY"])
+orders: dict[str, str] = {}  # order id: result, empty until Tekil reports it
 
 
-def create_checkout(order: str) -> str:
-    """Returns the payment page. The order id is the idempotency key, so a retry gets the same page."""
-    body = {"invoiceId": order, "amount": "149.90", "currency": "TRY",
-            "checkout": {"returnUrl": f"http://127.0.0.1:{PORT}/orders/{order}"}}
-    headers = {"Authorization": f"Bearer {API_KEY}", "Idempotency-Key": order, "Content-Type": "application/json"}
-    with urlopen(Request(f"{TEKIL}/payments", json.dumps(body).encode(), headers), timeout=30) as response:
-        return str(json.load(response)["redirectUrl"])
-
-
-def is_signed(event_id: str, timestamp: str, signatures: str, body: bytes) -> bool:
-    """Standard Webhooks: an HMAC of the id, the time and the raw body, at most five minutes old."""
-    digest = hmac.digest(WEBHOOK_KEY, f"{event_id}.{timestamp}.".encode() + body, "sha256")
-    return (any(hmac.compare_digest(b"v1," + base64.b64encode(digest), one) for one in signatures.encode().split())
-            and abs(time.time() - int(timestamp)) < 300)
+def record(order: str, status: str) -> None:
+    """Safe to repeat: a webhook is delivered at least once."""
+    if status in RESULTS:
+        orders[order] = RESULTS[status]
 
 
 class Shop(BaseHTTPRequestHandler):
@@ -55,22 +47,37 @@ class Shop(BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers.get("Content-Length", "0")))
         if self.path == "/webhook":
             return self.receive_webhook(body)
-        order = str(uuid.UUID(self.path.removeprefix("/orders/")))
-        orders.setdefault(order, "")
         try:
-            self.respond(303, headers={"Location": f"/orders/{order}" if orders[order] else create_checkout(order)})
-        except (OSError, KeyError) as error:  # an error response, or no page yet
-            self.log_error("no payment page: %r", error)
-            self.respond(503, "<p>We could not start the payment. Reload this page to try again.</p>")
+            order = str(uuid.UUID(self.path.removeprefix("/orders/")))
+        except ValueError:
+            return self.respond(404)
+        self.buy(order)
+
+    def buy(self, order: str) -> None:
+        """The order id is the idempotency key, so a double click or a reload gets the same payment page."""
+        orders.setdefault(order, "")
+        result = client.pay(order, {"invoiceId": order, "amount": "149.90", "currency": "TRY",
+                                    "checkout": {"returnUrl": f"http://127.0.0.1:{PORT}/orders/{order}"}})
+        match result:
+            case tekil.AwaitingCustomer(page):
+                self.respond(303, headers={"Location": page})
+            case tekil.Succeeded(payment) | tekil.Failed(payment):
+                record(order, tekil.status_of(payment))
+                self.respond(303, headers={"Location": f"/orders/{order}"})
+            case tekil.Pending(reason):
+                self.log_error("order %s is pending: %s", order, reason)
+                self.respond(503, "<p>This is taking longer than usual. Reload this page to continue.</p>")
+            case _:
+                self.log_error("order %s needs attention: %r", order, result)
+                self.respond(500, "<p>There is a problem with this order. Please contact us.</p>")
 
     def receive_webhook(self, body: bytes) -> None:
-        event_id, timestamp, signatures = (self.headers.get(f"webhook-{name}", "")
-                                           for name in ("id", "timestamp", "signature"))
-        if not is_signed(event_id, timestamp, signatures, body):
+        try:
+            event = tekil.verify_webhook(WEBHOOK_SECRET, self.headers, body)
+        except tekil.InvalidWebhook:
             return self.respond(400)
-        event = json.loads(body)
-        if event["type"] in RESULTS:  # safe to repeat: delivery is at least once
-            orders[str(event["data"]["invoiceId"])] = RESULTS[event["type"]]
+        if event["type"].startswith("payment."):
+            record(str(event["data"]["invoiceId"]), tekil.status_of(event["data"]))
         self.respond(200)
 
 

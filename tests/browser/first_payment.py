@@ -11,6 +11,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from http.client import HTTPConnection
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -38,7 +39,7 @@ def request(method, url, body=None, headers=None):
     try:
         connection.request(method, parts.path, body, {"Content-Type": "application/json", **(headers or {})})
         response = connection.getresponse()
-        return response.status, response.read()
+        return response.status, response.read(), response.headers
     finally:
         connection.close()
 
@@ -70,13 +71,14 @@ class FirstPayment(unittest.TestCase):
 
         servers = [[re.sub(r":\d+$", ":0", str(word)) for word in command]
                    for command in commands(r"^(?:tekil-bank|tekild run) .*")]
-        bank, cls.engine = (json.loads(cls.start(server))["http"] for server in servers)
-        guide = guide.replace("http://127.0.0.1:9000", bank)
+        bank, engine = (json.loads(cls.start(server)) for server in servers)
+        cls.bank, cls.engine, cls.admin = bank["http"], engine["http"], engine["admin"]
+        guide = guide.replace("http://127.0.0.1:9000", cls.bank)
         printed = {}
         for command in commands(r"^tekild admin .*"):
             printed.update(json.loads(subprocess.check_output([*command, "--json"])))
         cls.authorization = {"Authorization": f"Bearer {printed['apiKey']}"}
-        cls.start([sys.executable, "-B", ROOT / "docs/examples/shop.py"],
+        cls.start([sys.executable, "-S", ROOT / "docs/examples/shop.py"],
                   env={"TEKIL_URL": cls.engine, "PORT": str(shop_port), "TEKIL_API_KEY": printed["apiKey"],
                        "TEKIL_WEBHOOK_SECRET": printed["secret"]})
 
@@ -139,6 +141,19 @@ class FirstPayment(unittest.TestCase):
         ledger = json.loads(request("GET", f"http://{urlsplit(page).netloc}/ledger")[1])
         self.assertEqual([charge["merchantReference"] for charge in ledger["charges"]].count(order[-36:]), 1)
 
+    def test_a_double_click_gets_the_same_page_twice(self):
+        order = "00000000-0000-4000-8000-000000000002"
+        rule = {"when": {"merchantReference": order}, "do": "capture", "hold": "after"}
+        request("POST", f"{self.bank}/script", json.dumps({"rules": [rule]}))
+        with ThreadPoolExecutor() as pool:
+            clicks = [pool.submit(request, "POST", f"{self.shop}/orders/{order}") for _ in range(2)]
+            self.until(lambda: re.search(rb'"409"} [1-9]', request("GET", f"{self.admin}/metrics")[1]))
+            request("POST", f"{self.bank}/script", "{}")
+            request("POST", f"{self.bank}/release")
+        first, second = ((status, headers["Location"]) for status, _, headers in (click.result() for click in clicks))
+        self.assertEqual(first, second)
+        self.assertTrue(first[1].startswith(self.bank), first)
+
     def test_neither_the_return_nor_a_forged_webhook_pays(self):
         order = "00000000-0000-4000-8000-000000000001"
         self.assertEqual(request("POST", f"{self.shop}/orders/{order}")[0], 303)
@@ -150,8 +165,8 @@ class FirstPayment(unittest.TestCase):
     def test_merchant_text_stays_text(self):
         invoice = "<img id=planted src=x>\"'&amp;"
         body = {"invoiceId": invoice, "amount": 1, "currency": "TRY", "checkout": {"returnUrl": f"{self.shop}/\"><b>"}}
-        _, page = request("POST", f"{self.engine}/payments", json.dumps(body),
-                          {**self.authorization, "Idempotency-Key": "markup"})
+        _, page, _ = request("POST", f"{self.engine}/payments", json.dumps(body),
+                             {**self.authorization, "Idempotency-Key": "markup"})
         self.browser.get(json.loads(page)["redirectUrl"])
         self.assertIn(invoice, self.browser.find_element(By.TAG_NAME, "body").text)
         self.assertEqual(self.browser.find_elements(By.CSS_SELECTOR, "#planted, b"), [])

@@ -2,6 +2,7 @@
 import platform
 import re
 import subprocess
+import sys
 import tempfile
 import tomllib
 import unittest
@@ -53,8 +54,17 @@ def setUpModule():
 
 class Packages(unittest.TestCase):
     def test_there_are_three_packages_with_no_file_in_common(self):
-        self.assertEqual(set(PACKAGES.iterdir()), {deb(SERVER), deb(CONSOLE), deb(REMOTE)})
+        self.assertEqual(set(PACKAGES.glob("*.deb")), {deb(SERVER), deb(CONSOLE), deb(REMOTE)})
         self.assertEqual(files(SERVER) & files(CONSOLE) | files(REMOTE) & (files(SERVER) | files(CONSOLE)), set())
+
+    def test_the_clients_have_the_version_of_the_packages(self):
+        self.assertEqual({path.name for path in PACKAGES.iterdir() if path.suffix != ".deb"},
+                         {f"tekil-{VERSION}-py3-none-any.whl", f"tekil-{VERSION}.tgz"})
+
+    def test_the_example_shop_finds_its_client_and_leaves_no_files(self):
+        run("env", "TEKIL_API_KEY=tk_1", "TEKIL_WEBHOOK_SECRET=whsec_AAAA", sys.executable, "-IS", "-c",
+            "import runpy, sys; runpy.run_path(sys.argv[1])", DOCS / "docs/examples/shop.py")
+        self.assertEqual(list(DOCS.rglob("__pycache__")), [])
 
     def test_the_remote_desktop_keeps_its_settings_in_conffiles_and_creates_its_group(self):
         self.assertEqual(set((REMOTE / "DEBIAN/conffiles").read_text().split()),
