@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, describe, it } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import createClient, { type Client } from 'openapi-fetch';
-import type { paths } from './schema.js';
+import type { components, paths } from './schema.js';
 import { cleanUp } from './support/cleanup.js';
 import { Engine } from './support/engine.js';
 
@@ -18,6 +19,7 @@ async function addMerchant(engine: Engine): Promise<string> {
   await admin('provider', 'add', '--name', 'wallets', '--kind', 'internal');
   const { apiKey } = await admin('merchant', 'add', '--name', 'shop', '--default-account', account, '--provider', 'wallets');
   await admin('merchant', 'refunds', '--name', 'shop', '--on');
+  await admin('merchant', 'set', '--name', 'shop', '--events', 'on');
   return apiKey;
 }
 
@@ -45,10 +47,10 @@ describe('The generated client', () => {
     assert.ok(paid.data, JSON.stringify(paid.error));
     assert.deepEqual([paid.data.status, paid.data.amount], ['Completed', '12.50']);
 
-    const found = await client.GET('/payments', { params: { query: { idempotencyKey: header['Idempotency-Key'] } } });
-    assert.deepEqual(found.data, { ...paid.data, paymentType: 'sale', provider: 'wallets' });
+    const found = await client.GET('/operations', { params: { query: { idempotencyKey: header['Idempotency-Key'] } } });
+    assert.deepEqual(found.data?.operations[0]?.data, { ...paid.data, paymentType: 'sale', provider: 'wallets' });
     const listed = await client.GET('/payments', { params: { query: { status: 'Completed', limit: 1 } } });
-    assert.ok(listed.data && 'payments' in listed.data);
+    assert.ok(listed.data);
     assert.equal(listed.data.payments[0]?.operationId, paid.data.operationId);
 
     const refund = await client.POST('/payments/{operationId}/refunds', {
@@ -56,6 +58,33 @@ describe('The generated client', () => {
       body: { amount: '2.50' },
     });
     assert.equal(refund.data?.status, 'Completed');
+  });
+
+  async function pay(order: string) {
+    const body = { invoiceId: order, amount: '1.00', currency: 'TRY', metadata: { order } };
+    const { data, error } = await client.POST('/payments', { params: { header: newKey() }, body });
+    assert.ok(data, JSON.stringify(error));
+    return data;
+  }
+
+  it('filters a list by metadata', async () => {
+    await Promise.all(['A 7&b', 'A-8'].map(pay));
+    const { data, error } = await client.GET('/payments', { params: { query: { metadata: { order: 'A 7&b' } } } });
+    assert.deepEqual(data?.payments.map(({ invoiceId }) => invoiceId), ['A 7&b'], JSON.stringify(error));
+  });
+
+  it("narrows an event's data by its type", { timeout: 60_000 }, async () => {
+    const { operationId } = await pay('E-1');
+    let event: components['schemas']['Event'] | undefined;
+    for (; !event; await sleep(50)) {
+      const { data, error } = await client.GET('/events', { params: { query: { operationId } } });
+      assert.ok(data, JSON.stringify(error));
+      event = data.events[0] as components['schemas']['Event'] | undefined; // openapi-fetch drops members that are always null
+    }
+    // @ts-expect-error: not every event has an invoice
+    event.data.invoiceId satisfies string | number;
+    assert.ok(event.type === 'payment.completed');
+    assert.equal(event.data.invoiceId satisfies string | number, 'E-1');
   });
 
   it('opens a wallet', async () => {
