@@ -79,7 +79,7 @@ describe('The generated client', () => {
     for (; !event; await sleep(50)) {
       const { data, error } = await client.GET('/events', { params: { query: { operationId } } });
       assert.ok(data, JSON.stringify(error));
-      event = data.events[0] as components['schemas']['Event'] | undefined; // openapi-fetch drops members that are always null
+      event = data.events[0];
     }
     // @ts-expect-error: not every event has an invoice
     event.data.invoiceId satisfies string | number;
