@@ -228,6 +228,7 @@ class Scenarios:
             self.expect("pending", *call, wait=0)
         self.expect("pending", *call, api_key="tk_wrong")
         self.assertEqual(self.expect("rejected", *call)["type"], "/problems/refund-exceeds")
+        self.assertRegex(self.expect("rejected", *call)["requestId"], "^req_")
         self.assertIsNone(self.call("find", call[1]))
         self.expect("succeeded", *call[:3], {"amount": "40.00"})
         self.assertEqual(self.expect("succeeded", "refundAll", new(), call[2])["amount"], "60.00")
@@ -251,34 +252,32 @@ class Scenarios:
                      ("refund", key, payment, {"amount": "forty"}), ("pay", key, card())):
             self.assertEqual(self.expect("conflict", *call)["refundId"], refund["refundId"])
         read_only = self.admin("rotate-key --read-only")["apiKey"]
-        self.expect("conflict", "refund", key, payment, {"amount": "40.00"}, api_key=read_only)
+        self.expect("pending", "refund", key, payment, {"amount": "40.00"}, api_key=read_only)
 
-    def check_duplicates(self):
-        request = card("9000000000000.10")
-        payment = self.expect("succeeded", "pay", new(), request)["operationId"]
-        transfer, other = self.transfer_request("10"), self.transfer_request("10")["toAccountId"]
-        for amount in "9000000000000.1", "900000000000010e-2":
-            same = self.expect("succeeded", "pay", new(), request | {"amount": amount})
-            self.assertEqual(same["operationId"], payment)
-        for change in {"amount": "9000000000000.11"}, {"currency": "USD"}, {"creditAccountId": other}:
-            self.assertEqual(self.expect("conflict", "pay", new(), request | change)["operationId"], payment)
-        for name, request, change in (("transfer", transfer, {"toAccountId": other}),
-                                      ("withdraw", withdrawal("10"), {"destination": {"token": "ba_2"}})):
-            first, second = (self.expect("succeeded", name, new(), request) for _ in range(2))
-            self.assertEqual(first, second)
-            self.expect("conflict", name, new(), request | {"amount": "100"})
-            self.expect("conflict", name, new(), request | change)
-        request = card()
-        hold = self.expect("authorized", "pay", new(), request | {"capture": "manual"})["operationId"]
-        self.expect("succeeded", "capture", new(), hold, {"amount": "80.00"})
-        self.expect("conflict", "pay", new(), request)
+    def test_a_duplicate_is_a_conflict_even_with_the_same_amount(self):
+        self.paid()
+        order = card()
+        payment = self.expect("succeeded", "pay", new(), order)["operationId"]
+        self.expect("succeeded", "refundAll", new(), payment)
+        self.assertEqual(self.expect("conflict", "pay", new(), order)["refundedAmount"], "100.00")
+        for name, request in ("pay", card()), ("transfer", self.transfer_request("10")), ("withdraw", withdrawal("10")):
+            first = self.expect("succeeded", name, new(), request)
+            for change in {}, {"amount": "11"}:
+                self.assertEqual(self.expect("conflict", name, new(), request | change)["amount"], first["amount"])
 
-    def test_a_duplicate_succeeds_only_if_it_moved_the_same_money(self):
-        self.check_duplicates()
-
-    def test_a_duplicate_is_compared_on_api_version_1_too(self):
-        self.admin("set --api-version 1")
-        self.check_duplicates()
+    def test_an_erased_key_does_not_confirm_another_request(self):
+        opening = "openWallet", new(), {"currency": "TRY", "customerId": "C-1"}
+        wallet = self.expect("succeeded", *opening)["accountId"]
+        top_up = "pay", new(), card("9000000000000.10", creditAccountId=wallet)
+        payout = "withdraw", new(), withdrawal("1.00") | {"accountId": wallet}
+        for call in top_up, payout:
+            self.expect("succeeded", *call)
+        other = self.expect("succeeded", "openWallet", new(), {"currency": "TRY"})["accountId"]
+        site.tekild(f"admin customer erase --merchant {self.merchant} --customer C-1")
+        self.expect("succeeded", *top_up[:2], top_up[2] | {"amount": "900000000000010e-2"})
+        for call, change in ((top_up, {"creditAccountId": other}), (top_up, {"creditAccountId": None}),
+                             (payout, {"destination": {"token": "ba_2"}}), (opening, {"customerId": "C-2"})):
+            self.expect("conflict", *call[:2], call[2] | change)
 
     def test_a_refused_capture_or_cancellation_fails_and_leaves_the_hold(self):
         for name in "capture", "cancel":

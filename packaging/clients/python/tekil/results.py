@@ -78,6 +78,8 @@ def classify(kind: str, data: Json) -> PaymentResult:
         return Authorized(data)
     if kind == "payment" and status == "AwaitingCustomer" and data.get("redirectUrl"):
         return AwaitingCustomer(data["redirectUrl"], data)
+    if data.get("awaitingApproval"):
+        return Pending(f"the {kind} awaits approval", data)
     return Pending(f"the {kind} is {status}", data)
 
 

@@ -6,7 +6,7 @@ from decimal import Decimal, InvalidOperation
 from urllib.parse import quote
 
 from .bodies import Json
-from .results import Conflict, Failed, PaymentResult, Pending, Rejected, classify, classify_step
+from .results import Conflict, PaymentResult, Pending, Rejected, classify, classify_step
 from .transport import Backoff, Response, TekilError, Transport
 
 # kind: the last segment of its route, and the member that holds its object's id
@@ -34,14 +34,6 @@ def is_same_amount(one: object, other: object) -> bool:
         return Decimal(str(one)) == Decimal(str(other))
     except InvalidOperation:
         return False
-
-
-def paid_amount(data: Json) -> object:
-    """A partial capture or a correction changes the amount. A surcharge is the provider's addition."""
-    if data.get("correction"):
-        return data["correction"].get("amount")
-    has_surcharge = not is_same_amount(data.get("surcharge", 0), 0)
-    return data.get("amount") if has_surcharge else data.get("chargedAmount", data.get("amount"))
 
 
 class Write:
@@ -77,6 +69,8 @@ class Write:
 
     def _look_up(self) -> Json | None:
         found = self._transport.get(lookup_path(self._key), "operations")["operations"]
+        if found and found[0]["data"] is None:
+            raise TekilError("the key's wallet is no longer granted to this merchant")
         return found[0] if found else None
 
     def _classify(self, status: str, data: Json) -> PaymentResult:
@@ -102,8 +96,8 @@ class Write:
         if response.problem == "key-in-flight":
             self._should_poll = True
             return Pending("the first request with this key is still open")
-        if response.problem == "duplicate-operation":
-            return self._on_duplicate(self._transport.get(str(response.body.get("location")), self._id_member))
+        if response.problem == "duplicate-operation":  # that object may have another payer, or be refunded
+            return Conflict(self._transport.get(str(response.body.get("location")), self._id_member))
         return self._on_refused(response)
 
     def _on_accepted(self, response: Response) -> PaymentResult:
@@ -115,28 +109,20 @@ class Write:
         self._should_poll = True
         return self._classify({201: "Completed", 202: "Processing", 402: "Failed"}[response.status], data)
 
-    def _on_duplicate(self, existing: Json) -> PaymentResult:
-        """Another key holds the invoice or reference."""
-        if existing.get("status") in ("Failed", "Canceled") and not existing.get("correction"):
-            return Pending("the duplicate has just ended unpaid, so the request can be sent again")
-        result = classify(self._kind, existing)
-        is_same = (self._matches(existing, existing.get("amount")) and self._matches(existing, paid_amount(existing))
-                   and all(self._request.get(name) == existing.get(name)
-                           for name in ("creditAccountId", "destination")))
-        return result if is_same and not isinstance(result, Failed) else Conflict(existing)
-
     def _on_refused(self, response: Response) -> PaymentResult:
         """A refusal says nothing about an earlier send, so the key decides."""
         operation = self._look_up()
         if operation is None:
             if self._unanswered_sends or response.problem in ("key-expired", "payload-mismatch"):
                 return Pending(f"an earlier send may still take effect; the last one got {TekilError(response)}")
-            return Rejected(response.body)
+            return Rejected({**response.body, "requestId": response.headers.get("Request-Id")})
         data = operation["data"]
         if response.problem == "key-expired":
             amount = data.get("chargedAmount", self._request.get("amount")) if self._is_step else data.get("amount")
             is_same = operation["kind"] == self._kind and self._matches(data, amount)
             return self._classify(operation["status"], data) if is_same else Conflict(data)
+        if response.problem == "forbidden" and self._is_key_used:
+            raise TekilError(response)
         if response.problem == "payload-mismatch" or self._is_key_used:
             return Conflict(data)
         # An earlier send of this request may have taken the key since the refusal. It would now be replayed.
@@ -144,8 +130,11 @@ class Write:
         return self._send(0)
 
     def _matches(self, data: Json, amount: object) -> bool:
+        """Where the money went must be confirmed, which an erasure can make impossible."""
         request = self._request
+        recipient = ("customerId",) if self._kind == "account" else ("creditAccountId", "destination")
         return (("amount" not in request or is_same_amount(request["amount"], amount))
                 and (self._payment_id is None or self._payment_id.lower() == data.get("operationId"))
+                and (self._is_step or all(request.get(name) == data.get(name) for name in recipient))
                 and all(str(request[name]) == str(data[name])
                         for name in IDENTIFYING if name in request and name in data))

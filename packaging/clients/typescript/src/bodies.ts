@@ -44,7 +44,7 @@ export type Transfer = Movement & TransferRequest & { transferId: string };
 export type Withdrawal = Movement & { withdrawalId: string; reference: string; awaitingApproval?: true; returnCode?: string };
 export type Account = Resource & WalletRequest & { accountId: number; available: string; reserved: string };
 export type Dispute = Resource & Money & { disputeId: string; operationId: string };
-export type Problem = Json & { type: string; title: string; status: number; detail: string };
+export type Problem = Json & { type: string; title: string; status: number; detail: string; requestId: string | null };
 
 export type Kind = 'payment' | 'capture' | 'cancellation' | 'refund' | 'account' | 'transfer' | 'withdrawal';
 export type Operation = { kind: Kind; status: string; location: string; data: Resource };

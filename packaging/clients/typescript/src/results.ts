@@ -42,6 +42,7 @@ export function classify(kind: Kind, data: Resource): AnyResult {
   if (kind === 'payment' && status === 'AwaitingCustomer' && typeof data.redirectUrl === 'string') {
     return { outcome: 'awaitingCustomer', redirectUrl: data.redirectUrl, data };
   }
+  if (data.awaitingApproval) return pending(`the ${kind} awaits approval`, data);
   return pending(`the ${kind} is ${status}`, data);
 }
 

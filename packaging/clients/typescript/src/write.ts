@@ -35,12 +35,6 @@ function canonical(amount: unknown): string {
   return digits ? `${BigInt(digits)}e${Number(exponent) + whole.length - digits.length}` : '0';
 }
 
-/** A partial capture or a correction changes the amount. A surcharge is the provider's addition. */
-function paidAmount(data: Resource): unknown {
-  if (data.correction) return data.correction.amount;
-  return canonical(data.surcharge ?? 0) === '0' ? data.chargedAmount ?? data.amount : data.amount;
-}
-
 export class Write {
   private readonly request: Json;
   private readonly parent: string;
@@ -80,7 +74,9 @@ export class Write {
   }
 
   private async lookUp(): Promise<Operation | undefined> {
-    return (await this.transport.get<{ operations: Operation[] }>(lookupPath(this.key), 'operations')).operations[0];
+    const [found] = (await this.transport.get<{ operations: Operation[] }>(lookupPath(this.key), 'operations')).operations;
+    if (found && !found.data) throw new TekilError("the key's wallet is no longer granted to this merchant");
+    return found;
   }
 
   private classify(status: string, data: Resource): AnyResult {
@@ -106,8 +102,8 @@ export class Write {
       this.shouldPoll = true;
       return pending('the first request with this key is still open');
     }
-    if (response.problem === 'duplicate-operation') {
-      return this.onDuplicate(await this.transport.get(String(response.body.location), this.idMember));
+    if (response.problem === 'duplicate-operation') { // that object may have another payer, or be refunded
+      return conflict(await this.transport.get(String(response.body.location), this.idMember));
     }
     return this.onRefused(response);
   }
@@ -123,17 +119,6 @@ export class Write {
     return this.classify(ACCEPTED[response.status], data);
   }
 
-  /** Another key holds the invoice or reference. */
-  private onDuplicate(existing: Resource): AnyResult {
-    if (['Failed', 'Canceled'].includes(existing.status) && !existing.correction) {
-      return pending('the duplicate has just ended unpaid, so the request can be sent again');
-    }
-    const result = classify(this.kind, existing);
-    const isSame = this.matches(existing, existing.amount) && this.matches(existing, paidAmount(existing))
-      && ['creditAccountId', 'destination'].every((name) => JSON.stringify(this.request[name]) === JSON.stringify(existing[name]));
-    return isSame && result.outcome !== 'failed' ? result : conflict(existing);
-  }
-
   /** A refusal says nothing about an earlier send, so the key decides. */
   private async onRefused(response: Response): Promise<AnyResult> {
     const operation = await this.lookUp();
@@ -141,23 +126,27 @@ export class Write {
       if (this.unansweredSends > 0 || ['key-expired', 'payload-mismatch'].includes(response.problem)) {
         return pending(`an earlier send may still take effect; the last one got ${describe(response)}`);
       }
-      return { outcome: 'rejected', problem: response.body as Problem };
+      return { outcome: 'rejected', problem: { ...(response.body as Problem), requestId: response.headers.get('Request-Id') } };
     }
     const { kind, status, data } = operation;
     if (response.problem === 'key-expired') {
       const amount = this.isStep ? data.chargedAmount ?? this.request.amount : data.amount;
       return kind === this.kind && this.matches(data, amount) ? this.classify(status, data) : conflict(data);
     }
+    if (response.problem === 'forbidden' && this.isKeyUsed) throw new TekilError(response);
     if (response.problem === 'payload-mismatch' || this.isKeyUsed) return conflict(data);
     // An earlier send of this request may have taken the key since the refusal. It would now be replayed.
     this.isKeyUsed = true;
     return this.send(0);
   }
 
+  /** Where the money went must be confirmed, which an erasure can make impossible. */
   private matches(data: Resource, amount: unknown): boolean {
     const { request, paymentId } = this;
+    const recipient = this.kind === 'account' ? ['customerId'] : ['creditAccountId', 'destination'];
     return (request.amount === undefined || canonical(request.amount) === canonical(amount))
       && (paymentId === undefined || paymentId.toLowerCase() === data.operationId)
+      && (this.isStep || recipient.every((name) => JSON.stringify(request[name] ?? null) === JSON.stringify(data[name] ?? null)))
       && IDENTIFYING.every((name) => !(name in request && name in data) || String(request[name]) === String(data[name]));
   }
 }
