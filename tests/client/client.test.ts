@@ -48,7 +48,7 @@ describe('The generated client', () => {
     assert.deepEqual([paid.data.status, paid.data.amount], ['Completed', '12.50']);
 
     const found = await client.GET('/operations', { params: { query: { idempotencyKey: header['Idempotency-Key'] } } });
-    assert.deepEqual(found.data?.operations[0]?.data, { ...paid.data, paymentType: 'sale', provider: 'wallets' });
+    assert.deepEqual(found.data?.operations[0]?.data, { ...paid.data, paymentType: 'sale', provider: 'wallets', accountId: 101 });
     const listed = await client.GET('/payments', { params: { query: { status: 'Completed', limit: 1 } } });
     assert.ok(listed.data);
     assert.equal(listed.data.payments[0]?.operationId, paid.data.operationId);

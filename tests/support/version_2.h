@@ -5,10 +5,10 @@
 
 namespace tekil::test {
 
-// For a sale through the provider "bank", without a customer or a wallet.
+// For a sale from the first account through the provider "bank", without a customer.
 inline std::string asRead(std::string response)
 {
-    return response.insert(response.size() - 1, R"(,"paymentType":"sale","provider":"bank")");
+    return response.insert(response.size() - 1, R"(,"paymentType":"sale","provider":"bank","accountId":101)");
 }
 
 } // namespace tekil::test

@@ -29,13 +29,13 @@ begin
     if id_member = 'operationId' then
         select concat(',"customerId":' || to_json(o.customer_id), ',"paymentType":' || to_json(o.payment_type),
                       ',"provider":' || (select to_json(v.name) from tekil.provider v where v.provider_id = o.provider_id),
-                      ',"creditAccountId":' || o.wallet, ',"description":' || to_json(o.description),
+                      ',"accountId":' || o.payer, ',"creditAccountId":' || o.wallet, ',"description":' || to_json(o.description),
                       (select tekil.merchant_fee(object) from tekil.settlement_line l where l.payment_id = object limit 1)) into members
-          from (select p.customer_id, p.payment_type, p.description, p.provider_id,
+          from (select p.customer_id, p.payment_type, p.description, p.provider_id, case p.source when 'account' then p.account_id end as payer,
                        case p.source when 'top_up' then p.collection_account_id end as wallet
                   from tekil.payment p where p.operation_id = object
                 union all
-                select r.customer_id, r.payment_type, r.description, r.provider_id, r.credit_account_id
+                select r.customer_id, r.payment_type, r.description, r.provider_id, r.account_id, r.credit_account_id
                   from tekil.idempotency_record r where r.operation_id = object limit 1) o;
         members := concat(members, (
             select case when not starts_with(shown_status, 'Completed')
