@@ -1123,7 +1123,7 @@ CREATE TABLE engine_problem (
     CONSTRAINT engine_problem_priority_check CHECK (priority >= 1 AND priority <= 3)
 );
 
--- The last purged event. A cursor before it would skip events.
+-- The last purged event, or the end of a time without events. A cursor before it would skip events.
 CREATE TABLE event_purge (
     merchant_id bigint NOT NULL,
     "position" bigint NOT NULL,

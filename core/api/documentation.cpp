@@ -54,12 +54,13 @@ std::string_view explanationOf(http::ProblemType type)
         return "The first request with this key is still being processed, or its outcome at the provider is Unknown. "
                "It has not failed: a new key could charge the customer twice.";
     case DuplicateOperation:
-        return "Another key already has a payment for this invoiceId and paymentType, or a transfer or withdrawal with "
-               "this reference, that has not failed. The header Location names it; poll that, and compare its amount "
-               "with yours. In a lookup by key, the key belongs to another kind of object.";
+        return "Another key already has a payment for this invoiceId and paymentType, or a transfer or withdrawal "
+               "with this reference, that has not failed. The header Location names it. It may have another amount "
+               "or be refunded, so it is not this request's result. In a lookup by key, the key belongs to another "
+               "kind of object.";
     case CursorExpired:
-        return "Events are kept for 30 days, and some after this cursor are older. Read the lists for the time that "
-               "you missed, and list the events again without a cursor.";
+        return "Events after this cursor are more than 30 days old, or events were off for a time. Read the other "
+               "lists for the time that you missed, and list the events again without a cursor.";
     case KeyExpired:
         return "A response is replayed for 24 hours after the first request, or up to 72 if the merchant is set up so. "
                "This key is older, and the request was not executed again. The header Location names its payment, "

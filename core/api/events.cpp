@@ -36,7 +36,7 @@ Result<void> sendEvents(db::Connection& connection, const Exchange& exchange, co
             ErrorCode::Forbidden,
             "this merchant's events are not kept; ask the administrator to set a webhook or to turn events on"};
     exchange.reply(problem ? http::problem(http::ProblemType::CursorExpired,
-                                           "cursor: events are kept for 30 days; start again without a cursor")
+                                           "cursor: later events were purged or not kept; start again without a cursor")
                            : http::jsonResponse(200, *std::move(body)));
     return {};
 }
@@ -50,7 +50,8 @@ Result<void> sendEvent(const Context& context, const sql::Statement& statement, 
         if (!found)
             return found.error();
         if (!found->boolean(0, 1))
-            return noSuch("webhook endpoint");
+            return Error{ErrorCode::NotFound,
+                         "this merchant has no webhook endpoint; ask the administrator to set one"};
         const auto event = connection.run(sql::messages::event,
                                           db::Params().add(exchange.merchant.id).add(found->optionalInt64(0, 0)),
                                           db::Mode::Reads);

@@ -21,7 +21,7 @@ comment on table tekil.event_subscription is 'Merchants whose events are kept ev
 grant select on tekil.event_subscription to tekil_engine;
 
 create table tekil.event_purge (merchant_id bigint primary key, position bigint not null);
-comment on table tekil.event_purge is 'The last purged event. A cursor before it would skip events.';
+comment on table tekil.event_purge is 'The last purged event, or the end of a time without events. A cursor before it would skip events.';
 grant select, insert, update on tekil.event_purge to tekil_engine;
 
 alter table tekil.webhook_endpoint add column last_error text, add column failing_since timestamptz, add column test_position bigint;

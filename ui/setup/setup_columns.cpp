@@ -118,7 +118,7 @@ QVector<QVariant> channelCells(const SetupEntry& entry)
 
 QVector<Column> webhookColumns()
 {
-    return {column(u"merchant"_s, 160), statusColumn(), column(u"connection"_s, 150), column(u"webhookUrl"_s, 280)};
+    return {column(u"merchant"_s, 160), statusColumn(), column(u"connection"_s, 150), column(u"webhookUrl"_s, 220)};
 }
 
 QVector<QVariant> webhookCells(const SetupEntry& entry)

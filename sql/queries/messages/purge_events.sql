@@ -3,10 +3,9 @@ with gone as (
     delete from tekil.merchant_event e
      where e.ctid = any (array(
            select x.ctid from tekil.merchant m
-             left join tekil.event_purge p on p.merchant_id = m.merchant_id
             cross join lateral (
                   select o.ctid from tekil.merchant_event o
-                   where o.merchant_id = m.merchant_id and o.position > coalesce(p.position, 0)
+                   where o.merchant_id = m.merchant_id
                      and o.position < (extract(epoch from now() - interval '720 hours') * 1000000)::bigint
                    order by o.position limit $1::int) x
             limit $1::int))

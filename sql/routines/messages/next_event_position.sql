@@ -7,6 +7,7 @@ as $$
 begin
     perform pg_advisory_xact_lock('tekil.merchant_event'::regclass::oid::int, merchant::int);
     return greatest((extract(epoch from clock_timestamp()) * 1000000)::bigint,
+                    (select p.position + 1 from tekil.event_purge p where p.merchant_id = merchant),
                     (select e.position + 1 from tekil.merchant_event e where e.merchant_id = merchant order by e.position desc limit 1));
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: audit/write_audit messages/enable_webhook
+-- needs: messages/start_events audit/write_audit messages/enable_webhook
 -- Sets a merchant's webhook. A null URL or secret stays as it is. Earlier secrets sign for at most `overlap` more, and only
 -- the latest five are kept. Waiting deliveries are retried at once at a new URL.
 -- Any change but a new secret alone enables a disabled endpoint.
@@ -24,6 +24,7 @@ begin
         was_disabled := tekil.enable_webhook(id);
     end if;
     if new_url is not null then
+        perform tekil.start_events(id);
         insert into tekil.webhook_endpoint as e (merchant_id, url, allow_private) values (id, new_url, allows_private)
         on conflict (merchant_id) do update set url = excluded.url, allow_private = excluded.allow_private, revision = e.revision + 1,
                                                 last_error = null, failing_since = null, test_position = null;

@@ -1,4 +1,4 @@
--- needs: versions/set_api_version
+-- needs: messages/start_events versions/set_api_version
 -- Applies a change that tekil.preview_setup has accepted. Returns the merchant's number.
 create or replace function tekil.apply_merchant_change(merchant_name text, change jsonb, key_hash bytea) returns bigint
     language plpgsql
@@ -34,6 +34,7 @@ begin
                disabled = case action when 'disable' then true when 'enable' then false else m.disabled end
          where m.merchant_id = known.merchant_id;
         perform tekil.set_api_version(known.merchant_id, (change ->> 'apiVersion')::int) where change ? 'apiVersion';
+        perform tekil.start_events(known.merchant_id) where change -> 'events' = 'true';
         insert into tekil.event_subscription select known.merchant_id where change -> 'events' = 'true' on conflict do nothing;
         delete from tekil.event_subscription s where s.merchant_id = known.merchant_id and change -> 'events' = 'false';
     elsif action in ('rotate_key', 'revoke_old_keys', 'revoke_all_keys') then

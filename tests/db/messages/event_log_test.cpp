@@ -58,6 +58,7 @@ private Q_SLOTS:
         log.subscribe();
         const Uuid oldest = log.complete(), slow = log.complete(), fast = log.complete();
         db::Connection first = log.connect(), second = log.connect();
+        must(second.exec("set lock_timeout = 0"));
         auto open = must(db::Transaction::begin(first));
         relayOutcome(first, slow);
         auto other = std::async(std::launch::async, [&] { relayOutcome(second, fast); });

@@ -59,6 +59,7 @@ private Q_SLOTS:
         m_shop->admin({"merchant", "set", "--name", "shop", "--events", "on"}, "name");
         QCOMPARE(m_shop->get("/events").body, R"({"events":[],"nextCursor":null})"s);
         const Reply paid = m_shop->postTo("/payments", ApiShop::order(R"(,"description":"Tea")"));
+        QCOMPARE(m_shop->get(paid.header("Location")).member("accountId"), m_shop->account());
         m_shop->postTo(paid.header("Location") + "/refunds", ApiShop::refund());
         QTRY_COMPARE_WITH_TIMEOUT(types(), "payment.completed refund.completed "s, 60'000);
         const JsonValue refunded = events().back();
@@ -84,6 +85,32 @@ private Q_SLOTS:
         for (const char* personal : {"C-1", "Tea", "returned", "metadata", "ba_1"})
             QVERIFY2(m_shop->get("/events").body.find(personal) == std::string::npos, personal);
         QCOMPARE(m_shop->get(path).member("cursor"), refunded.at("cursor").text);
+    }
+
+    void aCursorExpiresIfEventsWereOffMeanwhile()
+    {
+        const auto turn = [this](const char* state) {
+            m_shop->admin({"merchant", "set", "--name", "shop", "--events", state}, "name");
+        };
+        const auto payAndResume = [this] {
+            m_shop->postTo("/payments", ApiShop::order());
+            return QTest::qWaitFor([this] { return events().size() == 1; }, 60'000)
+                       ? "/events?cursor=" + events()[0].at("cursor").text
+                       : "/";
+        };
+        setWebhook();
+        const std::string first = payAndResume();
+        turn("on");
+        m_shop->admin({"merchant", "webhook", "--name", "shop", "--off"}, "discarded");
+        QCOMPARE(m_shop->get(first).status, 200);
+        turn("off");
+        turn("on");
+        QCOMPARE(m_shop->get(first).status, 410);
+        const std::string second = payAndResume();
+        QCOMPARE(m_shop->get(second).status, 200);
+        turn("off");
+        setWebhook();
+        QCOMPARE(m_shop->get(second).status, 410);
     }
 
     void anEventIsSentAgainAsItWas()
