@@ -189,6 +189,25 @@ private Q_SLOTS:
         QCOMPARE(shop.balance() + " " + other.balance(), "300.00 0.00 270.00 100.00 0.00 90.00");
     }
 
+    // As with a million unreported payments.
+    void aCheckThatTimesOutRaisesTheAlarmAndClearingContinues()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.sell("a", 10'000);
+        QCOMPARE(shop.withdraw(10'000), "Completed");
+        db::Connection& owner = shop.books.owner;
+        const auto rolledBack = must(db::Transaction::begin(owner));
+        must(owner.exec(
+            "create or replace function tekil.settled_money(merchant bigint, of_currency text, accounts bigint[], "
+            "operator_pays boolean) returns table (account_id bigint, amount_minor bigint, total_minor bigint) "
+            "language plpgsql as 'begin raise query_canceled; end'"));
+        QVERIFY(owner.exec("select tekil.refresh_clearing_items(100)").ok());
+        const auto left = must(owner.exec("select (select count(*) from tekil.clearing_change) || ' ' || subject from "
+                                          "tekil.alarm_event where kind = 'unsettled_withdrawal'"));
+        QCOMPARE(std::string(left.text(0, 0)), "0 " + shop.name);
+    }
+
     void withoutTheOptionAnAlarmIsRaised()
     {
         Treasury tekil;
