@@ -96,8 +96,6 @@ class Write:
         if response.problem == "key-in-flight":
             self._should_poll = True
             return Pending("the first request with this key is still open")
-        if response.problem == "duplicate-operation":  # that object may have another payer, or be refunded
-            return Conflict(self._transport.get(str(response.body.get("location")), self._id_member))
         return self._on_refused(response)
 
     def _on_accepted(self, response: Response) -> PaymentResult:
@@ -112,12 +110,15 @@ class Write:
     def _on_refused(self, response: Response) -> PaymentResult:
         """A refusal says nothing about an earlier send, so the key decides."""
         operation = self._look_up()
+        location = response.body.get("location")
+        if response.problem == "duplicate-operation" and (operation is None or operation["location"] != location):
+            return Conflict(self._transport.get(str(location), self._id_member))  # it may be refunded, or another's
         if operation is None:
             if self._unanswered_sends or response.problem in ("key-expired", "payload-mismatch"):
                 return Pending(f"an earlier send may still take effect; the last one got {TekilError(response)}")
             return Rejected({**response.body, "requestId": response.headers.get("Request-Id")})
         data = operation["data"]
-        if response.problem == "key-expired":
+        if response.problem in ("key-expired", "duplicate-operation"):  # a very old key meets its own object
             amount = data.get("chargedAmount", self._request.get("amount")) if self._is_step else data.get("amount")
             is_same = operation["kind"] == self._kind and self._matches(data, amount)
             return self._classify(operation["status"], data) if is_same else Conflict(data)

@@ -102,9 +102,6 @@ export class Write {
       this.shouldPoll = true;
       return pending('the first request with this key is still open');
     }
-    if (response.problem === 'duplicate-operation') { // that object may have another payer, or be refunded
-      return conflict(await this.transport.get(String(response.body.location), this.idMember));
-    }
     return this.onRefused(response);
   }
 
@@ -122,6 +119,9 @@ export class Write {
   /** A refusal says nothing about an earlier send, so the key decides. */
   private async onRefused(response: Response): Promise<AnyResult> {
     const operation = await this.lookUp();
+    if (response.problem === 'duplicate-operation' && operation?.location !== response.body.location) {
+      return conflict(await this.transport.get(String(response.body.location), this.idMember)); // it may be refunded, or another's
+    }
     if (!operation) {
       if (this.unansweredSends > 0 || ['key-expired', 'payload-mismatch'].includes(response.problem)) {
         return pending(`an earlier send may still take effect; the last one got ${describe(response)}`);
@@ -129,7 +129,7 @@ export class Write {
       return { outcome: 'rejected', problem: { ...(response.body as Problem), requestId: response.headers.get('Request-Id') } };
     }
     const { kind, status, data } = operation;
-    if (response.problem === 'key-expired') {
+    if (['key-expired', 'duplicate-operation'].includes(response.problem)) { // a very old key meets its own object
       const amount = this.isStep ? data.chargedAmount ?? this.request.amount : data.amount;
       return kind === this.kind && this.matches(data, amount) ? this.classify(status, data) : conflict(data);
     }
