@@ -21,7 +21,7 @@ begin
                            from tekil.short_account s where s.account_id = f.account_id), case
                    when f.merchant_key is not null and (m.disabled or not m.refunds_allowed) then 'switched_off'
                    when (select true from tekil.reconciliation_case c where c.operation_id = f.operation_id
-                         union all select true from tekil.dispute d where d.operation_id = f.operation_id limit 1)
+                         union all select true from tekil.dispute d where d.operation_id = f.operation_id limit 1) is not null
                     and (select tekil.refund_room(p) from tekil.payment p where p.operation_id = f.operation_id) < 0 then 'not_refundable' end)
           from tekil.refund f join tekil.merchant m on m.merchant_id = f.merchant_id where f.refund_id = id and f.charge_reference is null);
 end
