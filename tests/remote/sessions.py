@@ -19,7 +19,7 @@ SharingClient = Rdesktop if IS_OLD_XRDP else Client
 USERS = "first", "second"
 REFUSAL = re.compile("login failed|not authorized|could not be authenticated")
 TURKISH = "ığüşiöçİĞÜŞIÖÇ"
-IMPORT_BUTTON, EXPORT_BUTTON, CLOSE_BUTTON = (222, 817), (792, 93), (SIZE[0] - 11, 10)
+IMPORT_BUTTON, EXPORT_BUTTON, CLOSE_BUTTON = (222, 817), (SIZE[0] - 170, 93), (SIZE[0] - 11, 10)
 DISMISS_BUTTON = 383, 385  # of xrdp's connection log
 # The first message of RDP, up to the protocols that the client offers, and the values of its negotiation.
 CONNECTION_REQUEST = bytes.fromhex("03000013 0ee00000000000 01000800")
@@ -184,7 +184,7 @@ class SessionTest(unittest.TestCase):
         self.wait_for_shared_folder(client)
         client.wait_for_picture()
         self.assertEqual(console_of("first"), console)
-        client.click(80, 248)  # Payments
+        client.click(80, 248)  # Transactions
         wait_for("the export's file chooser", lambda: client.active_title() == "Export" or client.click(*EXPORT_BUTTON))
         client.type("My computer/Shared/ödemeler.csv")
         client.press("Return")
