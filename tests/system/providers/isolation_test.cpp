@@ -135,9 +135,9 @@ private Q_SLOTS:
         const std::string path = "/payments/" + paid.member("operationId");
         QCOMPARE(create(path + "/refunds", R"({"amount":"1.00","reason":"PRIVATE, as\\ asked"})").status, 201);
         QVERIFY(lab.becomes("select count(*) from tekil.webhook_delivery", "3"));
-        const std::string customer = R"(,"customerId":"PRIVATE-1")";
         std::string before = lab.get(path).body;
-        before.erase(before.find(customer), customer.size());
+        for (const std::string_view erased : {R"(,"customerId":"PRIVATE-1")", R"(,"description":"PRIVATE")"})
+            before.erase(before.find(erased), erased.size());
 
         const Texts erase{"customer", "erase", "--merchant", "shop", "--customer", "PRIVATE-1"};
         QCOMPARE(lab.admin(erase, "payments"), "2"s);
