@@ -11,9 +11,9 @@ using namespace tekil::test;
 
 namespace {
 
-std::string withoutDate(const Reply& reply)
+std::string withoutDateAndId(const Reply& reply)
 {
-    return std::regex_replace(reply.head, std::regex("\r\nDate: [^\r]*"), "") + "\r\n\r\n" + reply.body;
+    return std::regex_replace(reply.head, std::regex("\r\n(Date|Request-Id): [^\r]*"), "") + "\r\n\r\n" + reply.body;
 }
 
 void restartPostgres(const EngineLab& lab)
@@ -51,7 +51,7 @@ private Q_SLOTS:
         QCOMPARE(cached.header("Idempotent-Replayed"), "true");
 
         redis.process().kill();
-        QCOMPARE(withoutDate(cached), withoutDate(lab.pay(order)));
+        QCOMPARE(withoutDateAndId(cached), withoutDateAndId(lab.pay(order)));
         QCOMPARE(lab.judge(), "");
     }
 
