@@ -105,6 +105,12 @@ class Scenarios:
         collection = self.call("list", "/balances")[0]["accountId"]
         return money(amount, reference=new(), fromAccountId=collection, toAccountId=wallet)
 
+    def expire_keys(self):
+        """Makes tombstones of the live keys, and deletes the earlier tombstones."""
+        site.sql("update tekil.idempotency_record set expires_at = now() - interval '1 ms' where merchant_id ="
+                 f" (select merchant_id from tekil.merchant where name = '{self.merchant}');"
+                 "select tekil.expire_keys(1000)")
+
     def play(self, *steps, then=site.forward):
         """The proxy gives its next requests to these functions or responses, one each."""
         remaining = iter(steps)
@@ -183,12 +189,31 @@ class Scenarios:
         with self.every_kind() as (calls, outcomes):
             self.assertEqual([self.call(*call)["outcome"] for call in calls], outcomes)
             for stage in "tombstone", "deleted":
-                site.sql("update tekil.idempotency_record set expires_at = now() - interval '1 ms' where merchant_id ="
-                         f" (select merchant_id from tekil.merchant where name = '{self.merchant}');"
-                         "select tekil.expire_keys(1000)")
+                self.expire_keys()
                 self.assertEqual([self.call(*call)["outcome"] for call in calls], outcomes, stage)
                 self.expect("conflict", *calls[5][:3], {"amount": "5.01"})
                 self.expect("conflict", *calls[5][:2], calls[3][2], {"amount": "5.00"})
+
+    def test_the_expired_key_of_a_part_is_no_success_for_the_whole(self):
+        refund, capture = (new(), self.paid()), (new(), self.held())
+        self.expect("succeeded", "refund", *refund, {"amount": "5.00"})
+        self.expect("succeeded", "capture", *capture, {"amount": "80.00"})
+        self.expect("succeeded", "refund", new(), capture[1], {"amount": "5.00"})
+        wholes = ("refundAll", new(), capture[1]), ("capture", new(), self.held())
+        for stage in "live", "tombstone", "deleted":
+            calls = ("refundAll", *refund), ("capture", *capture), *wholes
+            self.assertEqual([self.call(*call)["outcome"] for call in calls],
+                             ["conflict", "conflict", "succeeded", "succeeded"], stage)
+            self.expire_keys()
+
+    def test_https_needs_a_trusted_certificate(self):
+        self.proxy = self.enterContext(Server(site.forward, site.certificate))
+        call = "pay", new(), card()
+        self.expect("pending", *call, wait=0)
+        self.assertEqual(self.proxy.requests, [])
+        trust = {**os.environ, "SSL_CERT_FILE": site.certificate, "NODE_EXTRA_CA_CERTS": site.certificate}
+        self.driver = self.enterContext(Process(*self.program("driver"), env=trust))
+        self.expect("succeeded", *call)
 
     def test_network_trouble_and_the_responses_of_a_proxy_are_pending(self):
         call, ended = ("pay", new(), card()), threading.Event()

@@ -3,6 +3,7 @@ import contextlib
 import json
 import os
 import select
+import ssl
 import subprocess
 import tempfile
 import threading
@@ -75,9 +76,14 @@ class Server(ThreadingHTTPServer):
     """Records each request and passes it to `respond`. If that returns None, the connection is just closed."""
     request_queue_size = 64
 
-    def __init__(self, respond):
+    def __init__(self, respond, certificate=None):
         super().__init__(("127.0.0.1", 0), Handler)
         self.respond, self.requests, self.url = respond, [], f"http://127.0.0.1:{self.server_port}"
+        if certificate:
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain(certificate)
+            self.socket = context.wrap_socket(self.socket, server_side=True)
+            self.url = self.url.replace("http", "https")
         threading.Thread(target=self.serve_forever, args=(0.01,)).start()
 
     def __exit__(self, *error):
@@ -90,6 +96,10 @@ class Site(contextlib.ExitStack):
         folder = Path(self.enter_context(tempfile.TemporaryDirectory()))
         folder.chmod(0o755)  # as root, PostgreSQL runs under another account
         self.workspace = folder / "workspace"
+        self.certificate = str(folder / "loopback.pem")  # with its key
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=127.0.0.1", "-addext",
+                        "subjectAltName=IP:127.0.0.1", "-keyout", self.certificate, "-out", self.certificate],
+                       check=True, capture_output=True)
         self.log = self.enter_context(open(folder / "log", "w"))
         bank = self.enter_context(Process(BIN / "tekil-bank", "--listen", "127.0.0.1:0", stderr=self.log))
         self.bank_url = bank.read()["http"]

@@ -121,6 +121,8 @@ class Write:
         if response.problem in ("key-expired", "duplicate-operation"):  # a very old key meets its own object
             amount = data.get("chargedAmount", self._request.get("amount")) if self._is_step else data.get("amount")
             is_same = operation["kind"] == self._kind and self._matches(data, amount)
+            if is_same and self._kind == "refund" and "amount" not in self._request and data["status"] == "Completed":
+                is_same = self._is_fully_refunded()
             return self._classify(operation["status"], data) if is_same else Conflict(data)
         if response.problem == "forbidden" and self._is_key_used:
             raise TekilError(response)
@@ -129,6 +131,10 @@ class Write:
         # An earlier send of this request may have taken the key since the refusal. It would now be replayed.
         self._is_key_used = True
         return self._send(0)
+
+    def _is_fully_refunded(self) -> bool:
+        payment = self._transport.get(self._parent, "operationId")
+        return is_same_amount(payment.get("refundedAmount"), payment.get("chargedAmount", payment["amount"]))
 
     def _matches(self, data: Json, amount: object) -> bool:
         """Where the money went must be confirmed, which an erasure can make impossible."""

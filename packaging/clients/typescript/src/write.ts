@@ -131,13 +131,22 @@ export class Write {
     const { kind, status, data } = operation;
     if (['key-expired', 'duplicate-operation'].includes(response.problem)) { // a very old key meets its own object
       const amount = this.isStep ? data.chargedAmount ?? this.request.amount : data.amount;
-      return kind === this.kind && this.matches(data, amount) ? this.classify(status, data) : conflict(data);
+      let isSame = kind === this.kind && this.matches(data, amount);
+      if (isSame && kind === 'refund' && this.request.amount === undefined && status === 'Completed') {
+        isSame = await this.isFullyRefunded();
+      }
+      return isSame ? this.classify(status, data) : conflict(data);
     }
     if (response.problem === 'forbidden' && this.isKeyUsed) throw new TekilError(response);
     if (response.problem === 'payload-mismatch' || this.isKeyUsed) return conflict(data);
     // An earlier send of this request may have taken the key since the refusal. It would now be replayed.
     this.isKeyUsed = true;
     return this.send(0);
+  }
+
+  private async isFullyRefunded(): Promise<boolean> {
+    const payment = await this.transport.get<Resource>(this.parent, 'operationId');
+    return canonical(payment.refundedAmount) === canonical(payment.chargedAmount ?? payment.amount);
   }
 
   /** Where the money went must be confirmed, which an erasure can make impossible. */
