@@ -12,6 +12,7 @@ declare
     account bigint;
     exponent smallint;
     members text;
+    is_staged boolean;
 begin
     if (select m.api_version from tekil.merchant m where m.merchant_id = merchant) = 1 then
         return body;
@@ -22,7 +23,7 @@ begin
             (select coalesce(sum(r.amount_minor), 0)::bigint from tekil.stored_reservation r
               where r.account_id = account and r.is_indexed and r.status = 'Active' and r.holder = 'case'), exponent)
             || '","withdrawable":"' || tekil.amount_text(tekil.withdrawable(merchant, account), exponent) || '"');
-    elsif body !~ '^\{"(operation|refund|withdrawal)Id":"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"' or right(body, 1) <> '}' then
+    elsif left(body, 54) !~ '^\{"(operation|refund|withdrawal)Id":"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"' or right(body, 1) <> '}' then
         return body; -- also a damaged message, which must not fail its batch
     end if;
     object := split_part(body, '"', 4);
@@ -30,13 +31,16 @@ begin
         select concat(',"customerId":' || to_json(o.customer_id), ',"paymentType":' || to_json(o.payment_type),
                       ',"provider":' || (select to_json(v.name) from tekil.provider v where v.provider_id = o.provider_id),
                       ',"accountId":' || o.payer, ',"creditAccountId":' || o.wallet, ',"description":' || to_json(o.description),
-                      (select tekil.merchant_fee(object) from tekil.settlement_line l where l.payment_id = object limit 1)) into members
+                      (select tekil.merchant_fee(object) from tekil.settlement_line l where l.payment_id = object limit 1)), o.is_staged
+          into members, is_staged
           from (select p.customer_id, p.payment_type, p.description, p.provider_id, case p.source when 'account' then p.account_id end as payer,
-                       case p.source when 'top_up' then p.collection_account_id end as wallet
+                       case p.source when 'top_up' then p.collection_account_id end as wallet, p.stage is not null as is_staged
                   from tekil.payment p where p.operation_id = object
                 union all
-                select r.customer_id, r.payment_type, r.description, r.provider_id, r.account_id, r.credit_account_id
+                select r.customer_id, r.payment_type, r.description, r.provider_id, r.account_id, r.credit_account_id, false
                   from tekil.idempotency_record r where r.operation_id = object limit 1) o;
+    end if;
+    if is_staged then
         members := concat(members, (
             select case when not starts_with(shown_status, 'Completed')
                         then case when s.authorized_until is null then ',"lastDeclineCode":' || to_json(s.last_decline_code) end
@@ -52,7 +56,10 @@ begin
     if starts_with(shown_status, 'Unknown') then
         members := concat(members, (select ',"pendingReason":' || to_json(n.reason) from tekil.pending_operation n where n.id = object));
     elsif strpos(body, ',"completedAt":null') = 0 and strpos(body, ',"correction":{') = 0 then
-        body := tekil.with_correction(body, object);
+        perform from tekil.correction c where c.object_id = object; -- cheaper than the call, and usually finds nothing
+        if found then
+            body := tekil.with_correction(body, object);
+        end if;
     end if;
     return tekil.with_members(body, members);
 end
