@@ -131,8 +131,9 @@ void HandoverSummary::read()
 
 void HandoverSummary::take(const Answer& answer)
 {
-    m_counts.reset();
-    if (!answer.failed()) { // otherwise the list shows the error
+    if (answer.failed()) {
+        m_counts.reset(); // the list shows the error
+    } else {
         m_counts.emplace();
         for (const Row& row : answer.rows.front())
             m_counts->insert(row.text(0), {static_cast<int>(row.int64(1)), static_cast<int>(row.int64(2)),
