@@ -87,6 +87,22 @@ private Q_SLOTS:
         QCOMPARE(m_shop->get(path).member("cursor"), refunded.at("cursor").text);
     }
 
+    void everyDocumentedTypeIsAFilter()
+    {
+        setWebhook();
+        const JsonValue document = parseJson(m_shop->get("/openapi.json").body).value();
+        int documented = 0;
+        for (const auto& [name, schema] : document.at("components").at("schemas").members) {
+            if (!name.ends_with("Event"))
+                continue;
+            for (const JsonValue& type : schema.at("properties").at("type").at("enum").items) {
+                QVERIFY2(m_shop->get("/events?type=" + type.text).status == 200, type.text.c_str());
+                ++documented;
+            }
+        }
+        QVERIFY(documented >= 24);
+    }
+
     void aCursorExpiresIfEventsWereOffMeanwhile()
     {
         const auto turn = [this](const char* state) {
