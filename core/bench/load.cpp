@@ -255,9 +255,10 @@ void Generator::read(std::size_t index)
         broke(index);
 }
 
+// The scheduled instant decides, not the clock: the generator may have woken only after the end.
 void Generator::beginDue(Clock::time_point now)
 {
-    while (!m_free.empty() && mayBegin(now) && m_brokenInARow <= kMaxBrokenInARow) {
+    while (!m_free.empty() && m_next < m_plan.atMost && m_brokenInARow <= kMaxBrokenInARow) {
         const Clock::time_point instant = m_plan.ratePerSecond > 0 ? instantOf(m_next) : now;
         if (instant > now || instant - m_start >= m_plan.duration)
             return;
@@ -298,7 +299,8 @@ Result<LoadResult> Generator::run()
             halfTold = true;
             m_plan.halfway();
         }
-        beginDue(now);
+        if (!ended)
+            beginDue(now);
         if (!mayBegin(now)) {
             ended = ended.value_or(now);
             if (m_busy == 0 || now - *ended > m_plan.patience)

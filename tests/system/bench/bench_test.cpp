@@ -64,7 +64,7 @@ void BenchTest::aShortMeasurementHoldsAndLeavesNothing()
                                   "--accounts", "50", "--merchants", "5", "--json"},
                                  {.errorFile = ""});
     QCOMPARE(ended.exitCode, 0);
-    QCOMPARE(figure(trimmed(ended.output), "payments"), std::string("400"));
+    QVERIFY2(figure(trimmed(ended.output), "payments") == "400", ended.output.c_str());
     QCOMPARE(figure(trimmed(ended.output), "backlog"), std::string("0"));
     QVERIFY(!figure(trimmed(ended.output), "completed").empty());
     QCOMPARE(figure(trimmed(ended.output), "completed"), figure(trimmed(ended.output), "bankBooked"));
@@ -83,7 +83,7 @@ void BenchTest::givenTargetsAreMeasuredAgainstTheBanksLedger()
                                   "2", "--json"},
                                  {.errorFile = ""});
     QCOMPARE(ended.exitCode, 0);
-    QCOMPARE(figure(trimmed(ended.output), "payments"), std::string("400"));
+    QVERIFY2(figure(trimmed(ended.output), "payments") == "400", ended.output.c_str());
     QCOMPARE(figure(trimmed(ended.output), "completed"), std::to_string(lab.bankCount("booked")));
     QCOMPARE(lab.bankCount("duplicates"), std::int64_t{0});
     QCOMPARE(lab.judge(), std::string());
