@@ -23,6 +23,7 @@ begin
             (select coalesce(sum(r.amount_minor), 0)::bigint from tekil.stored_reservation r
               where r.account_id = account and r.is_indexed and r.status = 'Active' and r.holder = 'case'), exponent)
             || '","withdrawable":"' || tekil.amount_text(tekil.withdrawable(merchant, account), exponent) || '"');
+    -- Matching the whole body is slow. 54 characters hold the longest first member, withdrawalId.
     elsif left(body, 54) !~ '^\{"(operation|refund|withdrawal)Id":"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"' or right(body, 1) <> '}' then
         return body; -- also a damaged message, which must not fail its batch
     end if;
