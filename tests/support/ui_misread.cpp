@@ -5,6 +5,7 @@
 #include "ui/shell/page_title.h"
 
 #include <QAbstractButton>
+#include <QFileDialog>
 #include <QLabel>
 #include <QRegularExpression>
 #include <QScrollArea>
@@ -129,7 +130,9 @@ QStringList misreadTexts(QWidget& widget)
 {
     QList<QWidget*> all = widget.findChildren<QWidget*>();
     all.removeIf([&widget](const QWidget* one) {
-        return !one->isVisibleTo(&widget) || one->size().isEmpty() || paintsNoText(*one);
+        // Qt lays out its file chooser, and shortens the sizes and dates in it.
+        return !one->isVisibleTo(&widget) || one->size().isEmpty() || paintsNoText(*one)
+               || qobject_cast<const QFileDialog*>(one->window());
     });
     all.prepend(&widget);
     QStringList wrong;

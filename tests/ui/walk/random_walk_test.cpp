@@ -4,9 +4,13 @@
 #include "tests/support/ui_desk.h"
 #include "tests/ui/walk/confined_demo.h"
 #include "tests/ui/walk/input.h"
+#include "tests/ui/walk/layout.h"
 #include "tests/ui/walk/walker.h"
 #include "ui/pages/all_pages.h"
 #include "ui/shell/appearance.h"
+
+#include <QFileDialog>
+#include <QLabel>
 
 #include <malloc.h>
 
@@ -65,6 +69,19 @@ private Q_SLOTS:
                 if (!text.startsWith(u"This plugin does not support"))
                     next(type, context, text);
             });
+    }
+
+    void theLayoutCheckCoversDialogsExceptTheFileChooser()
+    {
+        QWidget window;
+        QDialog dialog(&window);
+        QFileDialog chooser(&window);
+        chooser.setOption(QFileDialog::DontUseNativeDialog);
+        const QLabel amount(u"1,20…"_s, &dialog), fileSize(u"207…tes"_s, &chooser);
+        window.show();
+        dialog.show();
+        chooser.show();
+        QCOMPARE(labelFaults(&window), QStringList{u"QLabel: 1,20… is cut"_s});
     }
 
     void theConsoleSurvives()
