@@ -199,6 +199,12 @@ void SignInPage::buildSheet()
 {
     auto* whole = new QVBoxLayout(this);
     whole->setContentsMargins(px(16), px(16), px(16), px(16));
+    // With an alignment instead of a row, wrapped text would be measured at the page's width.
+    const auto addCentered = [whole](QWidget* widget) {
+        auto* row = new QHBoxLayout;
+        row->addWidget(widget);
+        whole->addLayout(row);
+    };
     whole->addStretch(1);
     m_sheet->setFixedWidth(px(880));
     auto* halves = new QHBoxLayout(m_sheet);
@@ -212,7 +218,7 @@ void SignInPage::buildSheet()
     m_aside->setSpacing(0);
     aside->setLayout(m_aside);
     halves->addWidget(aside, 1);
-    whole->addWidget(m_sheet, 0, Qt::AlignHCenter);
+    addCentered(m_sheet);
     auto* foot = new QWidget;
     foot->setFixedWidth(px(880));
     auto* line = new QHBoxLayout(foot);
@@ -231,9 +237,7 @@ void SignInPage::buildSheet()
         connect(choice, &Button::clicked, this, [language] { setLanguage(language); });
         line->addWidget(choice);
     }
-    auto* row = new QHBoxLayout; // with an alignment instead, wrapped text would be measured at the page's width
-    row->addWidget(foot);
-    whole->addLayout(row);
+    addCentered(foot);
     whole->addStretch(1);
 }
 

@@ -2,6 +2,7 @@
 #include "tests/support/cluster.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_misread.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/connections.h"
 #include "ui/shell/sign_in_page.h"
@@ -228,6 +229,17 @@ private Q_SLOTS:
         signIn(u"desk1"_s, u"right"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"The database is not responding."_s, kWait);
         shoot(*m_page, u"sign-in-no-database"_s);
+    }
+
+    void theDemoOperatorsDoNotOverlap()
+    {
+        const QTemporaryDir directory;
+        QFile file(directory.filePath(u"demo-logins"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(QByteArray("finance1\tfinance\tx\n").repeated(7));
+        file.close();
+        show(here(), file.fileName());
+        QCOMPARE(cutWords(m_page.get()).join(u'\n'), QString());
     }
 
     void demoPeopleAreOfferedOnlyWhereTheirFileIs()
