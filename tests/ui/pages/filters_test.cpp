@@ -120,6 +120,7 @@ private Q_SLOTS:
         typeInto(input<DayField>(list, u"Created to"_s), {});
         QTest::keyClick(input<DayField>(list, u"Created from"_s), Qt::Key_Down);
         auto* days = list->findChild<QCalendarWidget*>()->findChild<QAbstractItemView*>();
+        QTest::keyClick(days, Qt::Key_7); // ignored: dates are typed in the field
         QTest::keyClick(days, Qt::Key_Right);
         QTest::keyClick(days, Qt::Key_Return);
         QCOMPARE(list->filter(), u"amount>10 key:shop* created:2026-03-02.. \"invoice:A 1\""_s);

@@ -30,6 +30,8 @@ QCalendarWidget* makeCalendar(const Tokens& tokens)
     calendar->setLocale(QLocale(formatter().language() == Language::Turkish ? QLocale::Turkish : QLocale::English));
     calendar->setFirstDayOfWeek(Qt::Monday);
     calendar->setVerticalHeaderFormat(QCalendarWidget::NoVerticalHeader);
+    // Dates are typed in the field. Qt's own editor has another format, and leaks if the popup closes while it is open.
+    calendar->setDateEditEnabled(false);
     calendar->setMinimumSize(px(280), px(220));
     QTextCharFormat weekend, today;
     weekend.setForeground(tokens.ink2); // red by default
