@@ -108,6 +108,9 @@ public:
         if (measure(item.text(), m_painter.transform().mapRect(box).toAlignedRect().intersected(seen()))) {
             const qreal high = QFontMetricsF(item.font()).capHeight();
             texts.back().letters = m_painter.transform().mapRect(QRectF(at.x(), at.y() - high, item.width() - 1, high));
+            texts.back().visibleLetters = texts.back().letters;
+            if (painter()->hasClipping())
+                texts.back().visibleLetters &= m_painter.transform().mapRect(painter()->clipBoundingRect());
             texts.back().isMono = QFontInfo(item.font()).fixedPitch();
         }
         m_painter.drawTextItem(at, item);

@@ -15,6 +15,7 @@ struct PaintedText {
     QRect at; // in the window
     double contrast = 0; // as WCAG 2 counts it, 1 to 21
     QRectF letters = {}; // up to the height of capitals, also where a widget's edge hides them
+    QRectF visibleLetters = {}; // their part within the painter's clip
     bool isMono = false;
 };
 

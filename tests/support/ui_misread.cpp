@@ -48,7 +48,7 @@ QStringList misreadIn(QWidget& widget)
             wrong << texts.at(i).text + u" is cut"_s;
         for (int j = i + 1; j < texts.size(); ++j)
             // Qt paints a selected text twice.
-            if (texts.at(i).letters.intersects(texts.at(j).letters)
+            if (texts.at(i).visibleLetters.intersects(texts.at(j).visibleLetters)
                 && !(texts.at(i).text == texts.at(j).text && texts.at(i).letters == texts.at(j).letters))
                 wrong << texts.at(i).text + u" runs into "_s + texts.at(j).text;
     }

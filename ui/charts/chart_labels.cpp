@@ -1,5 +1,6 @@
 #include "ui/charts/chart_labels.h"
 
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/theme/state_shape.h"
 
@@ -34,7 +35,7 @@ int draw(QPainter& painter, const QRect& box, Qt::Alignment side, const QString&
 
 void drawInRoom(QPainter& painter, const QRect& box, const QString& text, const QFont& font, const QColor& color)
 {
-    draw(painter, box, Qt::AlignLeft, QFontMetrics(font).elidedText(text, Qt::ElideRight, box.width()), font, color);
+    draw(painter, box, Qt::AlignLeft, elideWhole(QFontMetrics(font), text, box.width()), font, color);
 }
 
 // Centred on `x`, but inside `row`.
@@ -211,8 +212,8 @@ void ChartLabels::paintTitle(QPainter& painter, const Tokens& tokens) const
     if (m_plot.metric == u"latency"_s && m_plot.isBySubject())
         title += u' ' + QCoreApplication::translate("ChartLines", qPrintable(m_plot.lines.front().code));
     const QFont font = faceFont(Face::Second, QFont::DemiBold), small = faceFont(Face::Small);
-    const int used = draw(painter, rest, Qt::AlignLeft,
-                          QFontMetrics(font).elidedText(title, Qt::ElideRight, rest.width()), font, tokens.ink);
+    const int used = draw(painter, rest, Qt::AlignLeft, elideWhole(QFontMetrics(font), title, rest.width()), font,
+                          tokens.ink);
     if (!m_plot.state.threshold)
         return;
     const QString threshold = tr("threshold %1").arg(valueText(*m_plot.state.threshold, unitOf(m_plot.metric)));

@@ -4,6 +4,7 @@
 #include "ui/lists/record_pane.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/language_change.h"
 #include "ui/widgets/text/moment.h"
@@ -73,7 +74,7 @@ protected:
         if (metrics.horizontalAdvance(sums) > width() / 2 && m_sums.size() > 1) // the tooltip has them all
             sums = m_sums.front() + u"  +"_s + QString::number(m_sums.size() - 1);
         const int right = width() - px(16) - metrics.horizontalAdvance(sums), baseline = baselineOf(rect());
-        const QString title = metrics.elidedText(m_title, Qt::ElideRight, right - left - px(16));
+        const QString title = elideWhole(metrics, m_title, right - left - px(16));
         const int next = left + metrics.horizontalAdvance(title) + px(12);
         painter.setFont(strong);
         painter.setPen(t.ink);

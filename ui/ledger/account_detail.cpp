@@ -17,6 +17,7 @@
 #include "ui/widgets/panels/message_band.h"
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
@@ -89,8 +90,7 @@ void CheckLine::paintEvent(QPaintEvent*)
     // The sentence comes first: where both have no room the note is left to the accessible description.
     const bool both = painter.fontMetrics().horizontalAdvance(m_sentence) + px(24) + note <= room;
     painter.setPen(wrong ? t.failed : t.ink);
-    painter.drawText(QPoint(left, baselineOf(rect())),
-                     painter.fontMetrics().elidedText(m_sentence, Qt::ElideRight, room));
+    painter.drawText(QPoint(left, baselineOf(rect())), elideWhole(painter.fontMetrics(), m_sentence, room));
     if (!both)
         return;
     painter.setFont(faceFont(Face::Second));

@@ -1,6 +1,7 @@
 // One ruled line of 48 px.
 #include "ui/records/overview/books_line.h"
 
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/theme/icons.h"
 
@@ -68,7 +69,7 @@ void BooksLine::paintEvent(QPaintEvent*)
     painter.setFont(faceFont(Face::Second));
     painter.setPen(wrong ? t.ink : t.ink2);
     painter.drawText(QPoint(left, baselineOf(QRect(left, top + px(20), 1, px(20)))),
-                     metrics.elidedText(m_detail, Qt::ElideRight, most));
+                     elideWhole(metrics, m_detail, most));
     if (!wrong)
         paintTotals(painter, left + most + px(24));
 }

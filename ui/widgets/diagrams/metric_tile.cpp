@@ -49,7 +49,7 @@ void MetricTile::paintEvent(QPaintEvent*)
     painter.setFont(faceFont(Face::Second, m_face.asks ? QFont::DemiBold : QFont::Normal));
     painter.setPen(m_face.asks ? t.ink : t.ink2);
     painter.drawText(QPoint(x, baselineOf(QRect(x, inner.top(), 1, px(20)))),
-                     painter.fontMetrics().elidedText(m_face.name, Qt::ElideRight, inner.right() - x));
+                     elideWhole(painter.fontMetrics(), m_face.name, inner.right() - x));
     const int nameRight = x + painter.fontMetrics().horizontalAdvance(m_face.name);
     painter.setFont(faceFont(Face::Small));
     painter.setPen(t.ink3);
@@ -97,11 +97,10 @@ void MetricTile::paintWords(QPainter& painter, const QRect& inner) const
     painter.setFont(faceFont(Face::Second));
     painter.setPen(t.ink);
     const QRect first(inner.left(), inner.top() + px(56), inner.width(), px(20));
-    painter.drawText(QPoint(first.left(), baselineOf(first)),
-                     metrics.elidedText(m_face.words, Qt::ElideRight, inner.width()));
+    painter.drawText(QPoint(first.left(), baselineOf(first)), elideWhole(metrics, m_face.words, inner.width()));
     painter.setPen(t.ink2);
     painter.drawText(QPoint(first.left(), baselineOf(first.translated(0, px(20)))),
-                     metrics.elidedText(m_face.moreWords, Qt::ElideRight, inner.width()));
+                     elideWhole(metrics, m_face.moreWords, inner.width()));
 }
 
 void MetricTile::keyPressEvent(QKeyEvent* event)

@@ -2,6 +2,7 @@
 #include "ui/widgets/inputs/field.h"
 
 #include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/theme/state_shape.h"
 #include "ui/widgets/theme/tekil_style.h"
 
@@ -171,7 +172,7 @@ void FieldError::paintEvent(QPaintEvent*)
     const QFont font = faceFont(Face::Second);
     painter.setFont(font);
     painter.setPen(t.ink);
-    const QString text = QFontMetrics(font).elidedText(m_field->error(), Qt::ElideRight, width() - px(22));
+    const QString text = elideWhole(QFontMetrics(font), m_field->error(), width() - px(22));
     painter.drawText(QPoint(px(22), baselineOf(rect())), text);
 }
 

@@ -2,6 +2,7 @@
 // never colours.
 #include "ui/widgets/panels/entries_block.h"
 
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
 
 #include <QFontMetrics>
@@ -97,14 +98,13 @@ void EntriesBlock::paintEvent(QPaintEvent*)
     const QFont head = faceFont(Face::Body, QFont::Bold);
     text(head, t.ink, 0, tr("Entries"));
     right(plain, t.ink3,
-          metrics.elidedText(m_note, Qt::ElideRight,
-                             width() - QFontMetrics(head).horizontalAdvance(tr("Entries")) - px(8)));
+          elideWhole(metrics, m_note, width() - QFontMetrics(head).horizontalAdvance(tr("Entries")) - px(8)));
     const Columns at = columnsFor(width());
     for (const EntryLine& line : m_lines) {
         row.translate(0, px(20));
         text(plain, t.ink2, 0, line.account);
         const int room = (at.isNarrow ? width() : at.side - px(8)) - at.names;
-        text(plain, t.ink, at.names, metrics.elidedText(line.name, Qt::ElideRight, room));
+        text(plain, t.ink, at.names, elideWhole(metrics, line.name, room));
         if (at.isNarrow)
             row.translate(0, px(20));
         text(plain, t.ink2, at.side, line.amount.minor < 0 ? tr("debit") : tr("credit"));

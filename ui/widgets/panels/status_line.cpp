@@ -1,6 +1,8 @@
 // One line of 26 px.
 #include "ui/widgets/panels/status_line.h"
 
+#include "ui/widgets/text/figures.h"
+
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QPainter>
@@ -77,7 +79,7 @@ void StatusLine::paintEvent(QPaintEvent*)
     int x = sign.right() + px(6);
     const int end = m_job->isVisible() ? m_job->x() - px(16) : width() - px(16);
     const auto write = [&](const QString& text, const QFont& font) {
-        const QString shown = QFontMetrics(font).elidedText(text, Qt::ElideRight, std::max(0, end - x));
+        const QString shown = elideWhole(QFontMetrics(font), text, std::max(0, end - x));
         painter.setFont(font);
         painter.setPen(t.ink2);
         painter.drawText(QPoint(x, baselineOf(rect())), shown);

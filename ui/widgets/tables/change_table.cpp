@@ -27,7 +27,7 @@ struct Pen {
     {
         painter.setFont(font);
         painter.setPen(color);
-        painter.drawText(QPoint(x, baselineOf(row)), QFontMetrics(font).elidedText(text, Qt::ElideRight, room));
+        painter.drawText(QPoint(x, baselineOf(row)), elideWhole(QFontMetrics(font), text, room));
     }
     void right(const QFont& font, const QColor& color, int edge, const QRect& row, const QString& text) const
     {

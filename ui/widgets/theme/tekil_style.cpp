@@ -372,6 +372,7 @@ int TekilStyle::pixelMetric(PixelMetric metric, const QStyleOption* option, cons
 {
     switch (metric) {
     case PM_ScrollBarExtent: return px(9);
+    case PM_TabBarScrollButtonWidth: return px(24);
     case PM_IndicatorWidth:
     case PM_IndicatorHeight:
     case PM_ExclusiveIndicatorWidth:

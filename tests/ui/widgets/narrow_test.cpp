@@ -1,0 +1,71 @@
+// Widgets whose content is wider than they are.
+#include "tests/support/test_main.h"
+#include "tests/support/ui_application.h"
+#include "tests/support/ui_misread.h"
+#include "ui/records/overview/books_line.h"
+#include "ui/widgets/diagrams/metric_tile.h"
+#include "ui/widgets/inputs/count_tabs.h"
+#include "ui/widgets/inputs/field.h"
+
+#include <QTest>
+#include <QToolButton>
+
+namespace tekil::ui {
+
+using namespace Qt::Literals::StringLiterals;
+
+class NarrowTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aShortenedSentenceHasNoPartialNumber()
+    {
+        overview::Reading reading;
+        reading.books = {.endedUs = 1, .tookUs = 2'514'000, .accounts = 431, .entries = 30'812, .totals = {}};
+        overview::BooksLine books;
+        books.setReading(reading, 1);
+        TileFace face;
+        face.words = face.moreWords = u"The largest of these payments is 1,250,000.00 TRY"_s;
+        MetricTile tile;
+        tile.setFace(face);
+        Field field(Field::Kind::Filter, u"Filter"_s);
+        FieldError error(&field);
+        field.setError(face.words);
+        QStringList faults;
+        for (QWidget* widget : QList<QWidget*>{&books, &tile, &error})
+            for (int width = 200; width < 440; width += 8) {
+                widget->resize(width, widget->sizeHint().height());
+                faults << test::misreadTexts(*widget);
+            }
+        QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+    }
+
+    void theScrollButtonsOfTabsHaveTheirFullWidth()
+    {
+        CountTabs tabs;
+        tabs.standAsTitle();
+        for (const QString& title : {u"Files"_s, u"Discrepancies"_s, u"Statements"_s, u"Profiles"_s})
+            tabs.add(title, 12);
+        tabs.resize(200, 28);
+        tabs.show();
+        QVERIFY(tabs.findChild<QToolButton*>()->isVisible());
+        QCOMPARE(test::cutWords(&tabs), QStringList());
+    }
+
+    void aLongSearchEndsBeforeTheShortcut()
+    {
+        Field field(Field::Kind::Find, u"Search"_s);
+        field.setTrailing(u"Ctrl+K"_s);
+        field.setText(u"f9601203-e9f2-442a-a158-5aa753e34814"_s);
+        field.setCursorPosition(0);
+        field.resize(240, 28);
+        QCOMPARE(test::misreadTexts(field), QStringList());
+        field.setTextMargins({});
+        QCOMPARE(test::misreadTexts(field).size(), 1);
+    }
+};
+
+} // namespace tekil::ui
+
+using tekil::ui::NarrowTest;
+TEKIL_TEST(NarrowTest)
+#include "narrow_test.moc"
