@@ -168,7 +168,7 @@ Result<void> execute(const Connection& owner, Transaction& transaction, const sq
         if (upgrade == Upgrade::Rolling)
             return contractAndRebuild(transaction, migration, schema);
         break;
-    case MigrationStep::Kind::Expand: break;
+    case MigrationStep::Kind::Expand: return runExpansion(transaction, migration);
     }
     return runMigration(transaction, migration);
 }

@@ -109,6 +109,24 @@ Result<void> runMigration(Transaction& transaction, const sql::Migration& migrat
     return done ? Result<void>() : done.error();
 }
 
+Result<void> runExpansion(Transaction& transaction, const sql::Migration& migration)
+{
+    constexpr int kRemoveBody = 0, kRestoreBody = 1;
+    const auto functions = transaction.run(sql::db::rowTypeFunctions, Params().add(migration.text));
+    if (!functions)
+        return functions.error();
+    const auto runColumn = [&](int column) -> Result<void> {
+        for (int row = 0; row < functions->count(); ++row)
+            if (const auto done = transaction.exec(functions->text(row, column)); !done)
+                return done.error();
+        return {};
+    };
+    Result<void> done = runColumn(kRemoveBody);
+    if (done)
+        done = runMigration(transaction, migration);
+    return done ? runColumn(kRestoreBody) : done;
+}
+
 Result<void> contractAndRebuild(Transaction& transaction, const sql::Migration& migration, const Schema& schema)
 {
     const auto before = readInterface(transaction);

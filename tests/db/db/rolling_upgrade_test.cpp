@@ -148,6 +148,23 @@ private Q_SLOTS:
         QCOMPARE(schemaNow(), thisSchema(1));
     }
 
+    void aTableWhoseRowsAFunctionTakesGetsAColumnWithADefault()
+    {
+        const std::string functions
+            = "select md5(string_agg(concat(oid, pg_get_functiondef(oid), proacl), '' order by oid))"
+              " from pg_proc where proname in ('agreed_fee', 'audit_bytes', 'refund_text')";
+        const std::string before = m_database->sql(functions);
+        const Connection engine = startEngine();
+        LaterRelease next;
+        for (const std::string table : {"provider", "audit_log", "refund", "withdrawal", "payment_step", "payment"})
+            next.migration("alter table tekil." + table + "\n    add column mark int not null default 0");
+        next.migration("alter table tekil.provider add column other int default 0; select 1 / 0");
+        const auto stopped = upgradeTo(next);
+        QVERIFY2(failsWith(stopped, "division by zero"), errorOf(stopped).c_str());
+        QCOMPARE(schemaNow(), thisSchema(6));
+        QCOMPARE(m_database->sql(functions), before);
+    }
+
     void aMigrationGivesUpItsLockRequestAndTriesAgain()
     {
         Connection report = connectAs("tekil_engine"), payments = connectAs("tekil_engine");
