@@ -370,8 +370,8 @@ void DeskTest::listsAreReadInTheOrderOfTheirIndex()
         std::string text;
         for (int row = 0; row < plan.count(); ++row)
             text += std::string(plan.text(row, 0)) + "\n";
-        QVERIFY2(text.find("action_request_created") != std::string::npos && text.find("Sort") == std::string::npos,
-                 text.c_str());
+        // A sort of the list would precede the scan. Since PostgreSQL 16, an aggregate in a subplan shows one too.
+        QVERIFY2(text.find("action_request_created") < text.find("Sort"), text.c_str());
     }
 }
 
