@@ -24,7 +24,7 @@ class SettingsTest : public QObject {
         constexpr uid_t kUnlisted = 54'321;
         std::ofstream(path("errors")).close();
         fs::permissions(path("errors"), fs::perms::all);
-        arguments.insert(arguments.begin(), buildDirectory() + "/bin/tekild");
+        arguments.insert(arguments.begin(), tekildForAnyUser());
         variables.insert(variables.end(), {"TEKIL_LISTEN=127.0.0.1:0", "TEKIL_ADMIN_LISTEN=127.0.0.1:0"});
         return {.command = arguments,
                 .environment = variables,

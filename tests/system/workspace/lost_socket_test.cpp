@@ -31,7 +31,7 @@ private Q_SLOTS:
         copyEmptyWorkspace(workspace);
         const ProcessOptions user{.user = postgres::asOwner().user,
                                   .environment = {"XDG_RUNTIME_DIR=" + runtime.string()}};
-        Process engine({buildDirectory() + "/bin/tekild", "run", "--workspace", workspace, "--listen", "127.0.0.1:0",
+        Process engine({tekildForAnyUser(), "run", "--workspace", workspace, "--listen", "127.0.0.1:0",
                         "--admin-listen", "127.0.0.1:0"},
                        user);
         const auto stop = qScopeGuard([&] {

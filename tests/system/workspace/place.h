@@ -6,7 +6,7 @@
 #include "tests/support/scratch.h"
 #include "tests/support/templates.h"
 
-#include <QtGlobal>
+#include <QTemporaryDir>
 
 #include <signal.h>
 #include <sys/stat.h>
@@ -21,6 +21,17 @@
 #include <string>
 
 namespace tekil::test {
+
+// A copy of tekild, because other users cannot enter a clone in root's home.
+inline std::string tekildForAnyUser()
+{
+    static const QTemporaryDir kDirectory;
+    const std::filesystem::path copy = kDirectory.filePath(QStringLiteral("tekild")).toStdString();
+    std::filesystem::copy_file(buildDirectory() + "/bin/tekild", copy, std::filesystem::copy_options::skip_existing);
+    for (const std::filesystem::path& path : {copy.parent_path(), copy})
+        std::filesystem::permissions(path, std::filesystem::perms(0755));
+    return copy;
+}
 
 inline bool has(const std::string& text, const std::string& part)
 {
@@ -72,7 +83,8 @@ public:
         const std::filesystem::path log = root / ("stderr-" + freshKey());
         std::ofstream(log).close();
         chmod(log.c_str(), 0666);
-        arguments.insert(arguments.begin(), buildDirectory() + "/bin/tekild");
+        arguments.insert(arguments.begin(),
+                         options.user.empty() ? buildDirectory() + "/bin/tekild" : tekildForAnyUser());
         options.errorFile = log.string();
         Ended ended = runToEnd(arguments, options);
         if (errors != nullptr)
