@@ -1,6 +1,7 @@
 // Widgets whose content is wider than they are.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
 #include "ui/records/overview/books_line.h"
 #include "ui/widgets/diagrams/metric_tile.h"
@@ -39,7 +40,7 @@ private Q_SLOTS:
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
-    void theScrollButtonsOfTabsHaveTheirFullWidth()
+    void theScrollButtonsOfTabsAreWholeAndCoverNoText()
     {
         CountTabs tabs;
         tabs.standAsTitle();
@@ -49,6 +50,11 @@ private Q_SLOTS:
         tabs.show();
         QVERIFY(tabs.findChild<QToolButton*>()->isVisible());
         QCOMPARE(test::cutWords(&tabs), QStringList());
+        const auto texts = test::textsPaintedBy(tabs);
+        QVERIFY(!texts.isEmpty());
+        for (const QToolButton* button : tabs.findChildren<QToolButton*>())
+            for (const test::PaintedText& text : texts)
+                QVERIFY2(!text.visibleLetters.intersects(button->geometry()), qPrintable(text.text));
     }
 
     void aLongSearchEndsBeforeTheShortcut()

@@ -6,6 +6,7 @@
 
 #include <QFontMetrics>
 #include <QPainter>
+#include <QToolButton>
 
 namespace tekil::ui {
 
@@ -83,6 +84,11 @@ void CountTabs::paintEvent(QPaintEvent*)
     QPainter painter(this);
     if (!m_isTitle)
         drawHairline(painter, rect(), Qt::BottomEdge, t.line);
+    int right = width();
+    for (const QToolButton* scrollButton : findChildren<QToolButton*>())
+        if (scrollButton->isVisible())
+            right = std::min(right, scrollButton->x());
+    painter.setClipRect(0, 0, right, height());
     const QPoint mouse = mapFromGlobal(QCursor::pos());
     for (int tab = 0; tab < QTabBar::count(); ++tab) {
         if (!isTabVisible(tab))
