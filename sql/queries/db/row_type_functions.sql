@@ -1,5 +1,5 @@
 -- The functions whose parsed body uses the row type of a table that gets a column with a default. $1: the migration's text.
--- For each, a statement that replaces the body with a placeholder, and one that restores it.
+-- For each, a statement that makes the function raise an error instead, and one that restores its body.
 select format('create or replace function %s.%I(%s) returns %s language plpgsql as %L', p.pronamespace::regnamespace, p.proname,
               pg_get_function_arguments(p.oid), pg_get_function_result(p.oid),
               format('begin raise %L; end', 'call ' || p.proname || ' in a later migration than the one that adds the column')),
