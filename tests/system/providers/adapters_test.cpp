@@ -1,6 +1,7 @@
 // Stripe and iyzico against tekil-bank's dialects. tests/oracles compares the same requests with the providers' SDKs.
 #include "core/base/clock.h"
 #include "core/base/digest.h"
+#include "tests/support/without_recovery.h"
 #include "tests/system/providers/provider_lab.h"
 
 #include <future>
@@ -62,7 +63,7 @@ private Q_SLOTS:
             QCOMPARE(m_lab->pay(provider, "2.00").member("declineCode"), std::string(code));
             QCOMPARE(m_lab->refund(paid, "1.00").status, 201);
             QCOMPARE(m_lab->refund(paid, "2.00").status, 402);
-            QCOMPARE(m_lab->refund(paid, "3.00").member("status"), "Unknown"s);
+            QCOMPARE(withoutRecovery(*m_lab, [&] { return m_lab->refund(paid, "3.00").member("status"); }), "Unknown"s);
             QTRY_COMPARE_WITH_TIMEOUT(m_lab->get(paid.header("Location")).member("refundedAmount"), "4.00"s, 20'000);
             const Reply lost = m_lab->pay(provider, "3.00");
             QVERIFY(m_lab->reaches(lost, "Completed"));

@@ -1,5 +1,6 @@
 // What a shop meets in its first orders: page options, failed attempts, instalments, direct debits, refusals and
 // outages.
+#include "tests/support/without_recovery.h"
 #include "tests/system/providers/hosted_shop.h"
 
 using namespace tekil;
@@ -90,7 +91,10 @@ private Q_SLOTS:
     {
         m_lab->script(R"({"managedPayments":true,"rules":[{"when":{"attempt":1},"do":"error","status":500}]})");
         const std::string options = kBasket + R"(,"locale":"en-US","customer":"cus_returning")"s;
-        for (const Reply& page : {open("stripe", options + R"(,"expiresIn":1800)"), open("iyzico", options)}) {
+        const auto pages = withoutRecovery(*m_lab, [&] {
+            return std::vector{open("stripe", options + R"(,"expiresIn":1800)"), open("iyzico", options)};
+        });
+        for (const Reply& page : pages) {
             QCOMPARE(page.member("status"), "Unknown"s);
             QVERIFY2(reaches(page, "AwaitingCustomer"), now(page).body.c_str());
             const std::string sent = sentFor(now(page));

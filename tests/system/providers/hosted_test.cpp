@@ -1,5 +1,6 @@
 // Checkouts and authorizations at Stripe and iyzico, against tekil-bank's dialects and its payment page.
 #include "core/base/uuid.h"
+#include "tests/support/without_recovery.h"
 #include "tests/system/providers/hosted_shop.h"
 
 using namespace tekil;
@@ -88,8 +89,10 @@ private Q_SLOTS:
             const Reply toCapture = m_lab->pay(provider, "9.00", kManual),
                         toCancel = m_lab->pay(provider, "9.00", kManual);
             m_lab->script(R"({"rules":[{"when":{"attempt":1},"do":"drop"}]})");
-            QCOMPARE(step(toCapture, "capture", R"({"amount":"4.00"})").member("status"), "Unknown"s);
-            QCOMPARE(step(toCancel, "cancel").member("status"), "Unknown"s);
+            withoutRecovery(*m_lab, [&] {
+                QCOMPARE(step(toCapture, "capture", R"({"amount":"4.00"})").member("status"), "Unknown"s);
+                QCOMPARE(step(toCancel, "cancel").member("status"), "Unknown"s);
+            });
             pages.push_back(checkout(provider, "9.00"));
             expected.insert(expected.end(), {{toCapture, "Completed"},
                                              {toCancel, "Canceled"},

@@ -1,4 +1,5 @@
 // tekil-bank's test tokens, as a merchant sees them through an engine.
+#include "tests/support/without_recovery.h"
 #include "tests/system/providers/provider_lab.h"
 
 using namespace tekil;
@@ -20,6 +21,10 @@ public:
         constexpr std::string_view kUsual = "pm_card";
         std::string body = byToken(provider, "100.00", R"(,"capture":")" + capture + "\"");
         return post(body.replace(body.find(kUsual), kUsual.size(), token), freshKey());
+    }
+    Reply timeOut(const std::string& provider, const std::string& capture = "automatic") const
+    {
+        return withoutRecovery(*this, [&] { return payWith("tok_timeout", provider, capture); });
     }
     Reply capture(const Reply& held, const std::string& amount) const
     {
@@ -82,8 +87,8 @@ private Q_SLOTS:
         TokenLab lab;
         std::vector<Reply> charges, holds;
         for (const char* provider : {"generic", "stripe", "iyzico"}) {
-            QCOMPARE(charges.emplace_back(lab.payWith("tok_timeout", provider)).member("status"), "Unknown"s);
-            QCOMPARE(holds.emplace_back(lab.payWith("tok_timeout", provider, "manual")).member("status"), "Unknown"s);
+            QCOMPARE(charges.emplace_back(lab.timeOut(provider)).member("status"), "Unknown"s);
+            QCOMPARE(holds.emplace_back(lab.timeOut(provider, "manual")).member("status"), "Unknown"s);
         }
         for (const Reply& paid : charges)
             QTRY_COMPARE(lab.statusOf(paid), "Completed"s);
@@ -99,7 +104,7 @@ private Q_SLOTS:
     {
         const TokenLab lab("idempotent");
         lab.script(R"({"rules":[{"do":"decline"}]})"); // the token overrides it
-        const Reply paid = lab.payWith("tok_timeout", "generic");
+        const Reply paid = lab.timeOut("generic");
         QCOMPARE(paid.member("status"), "Unknown"s);
         QTRY_COMPARE(lab.statusOf(paid), "Completed"s);
         QCOMPARE(lab.bankCount("booked"), 1);

@@ -2,6 +2,7 @@
 // and the bank say afterwards.
 #include "tests/support/engine_lab.h"
 #include "tests/support/test_main.h"
+#include "tests/support/without_recovery.h"
 
 #include <QTest>
 
@@ -255,7 +256,7 @@ void RefundsTest::silenceIsUnknownThenTheProviderIsAsked()
 {
     m_lab->script(R"({"rules":[{"when":{"kind":"refund","attempt":1},"do":"drop"}]})");
     const std::string key = freshKey();
-    const Reply unknown = refund("25.00", key);
+    const Reply unknown = withoutRecovery(*m_lab, [&] { return refund("25.00", key); });
     QCOMPARE(unknown.status, 202);
     QCOMPARE(unknown.member("status"), std::string("Unknown"));
     QVERIFY(!unknown.header("Retry-After").empty());
