@@ -1,6 +1,7 @@
 #include "ui/lists/saved_views.h"
 
 #include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/language_change.h"
 
 #include <QLineEdit>
@@ -94,9 +95,16 @@ ViewsButton::ViewsButton(const QString& page, const QString& person, std::functi
 void ViewsButton::setChosen(const QString& name)
 {
     m_chosen = name;
-    const QString shown = fontMetrics().elidedText(name, Qt::ElideRight, px(160));
-    setText(name.isEmpty() ? tr("Views") : QString(shown).replace(u'&', u"&&"_s));
+    setText(name.isEmpty() ? tr("Views") : elideWhole(fontMetrics(), name, px(160)));
+    setShortcut({}); // setText takes an ampersand for a mnemonic
+    setToolTip(plainToolTip(name));
     setAccessibleName(name.isEmpty() ? tr("Saved views") : tr("Saved views, %1").arg(name));
+}
+
+QSize ViewsButton::minimumSizeHint() const
+{
+    const int extra = fontMetrics().horizontalAdvance(text()) - fontMetrics().horizontalAdvance(tr("Views"));
+    return sizeHint() - QSize(std::max(extra, 0), 0);
 }
 
 void ViewsButton::fill()

@@ -42,6 +42,7 @@ public:
     QLineEdit* nameField() const { return m_name; } // null until the menu was opened
     void setPresets(QVector<PresetView> (*presets)()) { m_presets = presets; } // the views that everybody has
     void setChosen(const QString& name); // the view that is shown; empty: none
+    QSize minimumSizeHint() const override; // a narrow list shortens the name
 
 Q_SIGNALS:
     void chosen(const tekil::ui::SavedView& view);

@@ -3,12 +3,14 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
+#include "ui/lists/saved_views.h"
 #include "ui/records/overview/books_line.h"
 #include "ui/widgets/diagrams/metric_tile.h"
 #include "ui/widgets/inputs/count_tabs.h"
 #include "ui/widgets/inputs/field.h"
 
 #include <QTest>
+#include <QTextDocumentFragment>
 #include <QToolButton>
 
 namespace tekil::ui {
@@ -31,8 +33,9 @@ private Q_SLOTS:
         Field field(Field::Kind::Filter, u"Filter"_s);
         FieldError error(&field);
         field.setError(face.words);
+        Button button(face.words);
         QStringList faults;
-        for (QWidget* widget : QList<QWidget*>{&books, &tile, &error})
+        for (QWidget* widget : QList<QWidget*>{&books, &tile, &error, &button})
             for (int width = 200; width < 440; width += 8) {
                 widget->resize(width, widget->sizeHint().height());
                 faults << test::misreadTexts(*widget);
@@ -55,6 +58,25 @@ private Q_SLOTS:
         for (const QToolButton* button : tabs.findChildren<QToolButton*>())
             for (const test::PaintedText& text : texts)
                 QVERIFY2(!text.visibleLetters.intersects(button->geometry()), qPrintable(text.text));
+    }
+
+    void aViewsNameDoesNotWidenItsList()
+    {
+        ViewsButton views(u"approvals"_s, u"finance"_s, {});
+        const int usual = views.minimumSizeHint().width();
+        views.setChosen(u"Older than a week"_s);
+        QCOMPARE(views.minimumSizeHint().width(), usual);
+        QVERIFY(views.sizeHint().width() > usual);
+    }
+
+    void aViewsNameStaysText()
+    {
+        ViewsButton views(u"approvals"_s, u"finance"_s, {});
+        views.setChosen(u"R&D <b>"_s);
+        views.adjustSize();
+        QCOMPARE(test::textsPaintedBy(views).at(0).text, u"R&D <b>"_s);
+        QVERIFY(views.shortcut().isEmpty());
+        QCOMPARE(QTextDocumentFragment::fromHtml(views.toolTip()).toPlainText(), u"R&D <b>"_s);
     }
 
     void aLongSearchEndsBeforeTheShortcut()

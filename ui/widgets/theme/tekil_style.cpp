@@ -2,6 +2,7 @@
 #include "ui/widgets/theme/tekil_style.h"
 
 #include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/theme/theme.h"
 
 #include <QComboBox>
@@ -97,7 +98,7 @@ void drawButton(const QStyleOptionButton* option, QPainter* painter, const QWidg
     painter->setPen(look.text);
     painter->setFont(widget ? widget->font() : faceFont(Face::Body, QFont::Medium));
     const int room = option->rect.right() - px(8) - x - capSpace(button) - (menu ? px(20) : 0) + 1;
-    const QString shown = option->fontMetrics.elidedText(label, Qt::ElideRight, std::max(room, 0));
+    const QString shown = elideWhole(option->fontMetrics, label, std::max(room, 0));
     painter->drawText(QPoint(x, baselineOf(option->rect)), shown);
     x += std::min(text, room);
     if (capSpace(button) > 0) {
