@@ -28,7 +28,9 @@ logged() {
 in_root() {
   local options=(--mount --ipc --pid --fork --kill-child --root="$root" --mount-proc)
   if [ "$1" = --net ]; then options+=("$1") && shift; fi
-  unshare "${options[@]}" env -i HOME=/root LANG=C.UTF-8 PATH=/usr/local/bin:/usr/sbin:/usr/bin DEBIAN_FRONTEND=noninteractive "$@"
+  # Without $container, installing Debian 13's procps applies this root's sysctl settings to the host.
+  unshare "${options[@]}" env -i container=tekil HOME=/root LANG=C.UTF-8 PATH=/usr/local/bin:/usr/sbin:/usr/bin \
+    DEBIAN_FRONTEND=noninteractive "$@"
 }
 
 echo "$name: debootstrap"
