@@ -149,7 +149,9 @@ class Packages(unittest.TestCase):
         icon = re.findall(r"^Icon=(.*)", (share / "applications/tekil.desktop").read_text(), re.M)[0]
         self.assertTrue((share / f"icons/hicolor/scalable/apps/{icon}.svg").exists())
         [metainfo] = share.glob("metainfo/*")
-        run("appstreamcli", "validate", "--no-net", metainfo)
+        done = subprocess.run(["appstreamcli", "validate", "--no-net", metainfo], capture_output=True, text=True)
+        if done.returncode != 0:  # Debian 13's validator asks for a homepage, and the project has none
+            self.assertEqual(re.findall(r"^[EW]: \S+ (\S+)", done.stdout, re.M), ["url-homepage-missing"], done)
         self.assertEqual(ElementTree.parse(metainfo).find("releases/release").get("version"), VERSION)
 
 
