@@ -26,6 +26,7 @@ const JsonValue& objectOfEvent(const JsonValue& event)
 {
     return event.find("data") ? event.at("data").at("object") : event;
 }
+const JsonValue& objectOfEvent(JsonValue&&) = delete; // the result would dangle
 
 class StripeAdapter : public Adapter {
 public:
