@@ -1,6 +1,6 @@
 """Runs clang-tidy on the sources and headers named on standard input: tidy.py BUILD_DIRECTORY...
 
-A source that passed is skipped until it, a project header it includes, its flags or the checks change. Nearly all of
+A source that passed is skipped until it, a project header it includes, its flags or the checks change. Most of
 clang-tidy's time goes to library headers, so sources with the same flags are read together as one translation unit.
 """
 import functools
@@ -16,7 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
-TIDY = "clang-tidy-19"
+TIDY = "clang-tidy-22"  # 19 also runs its checks on library headers, which takes about four times as long
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "tekil-tidy"
 BATCH_SIZE = 12
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.M)

@@ -50,7 +50,7 @@ cluster|xvfb xdotool|Xvfb and xdotool|has_program Xvfb xdotool
 backup|pgbackrest|pgBackRest|has_program pgbackrest
 peers|wrk nodejs npm|wrk, and Node.js 18.18 or later with npm|has_program wrk node npm
 ci|clang-19 libclang-rt-19-dev|Clang 19, with libFuzzer|has_program clang++-19
-ci|clang-format-19 clang-tidy-19|clang-format 19 and clang-tidy 19|has_program clang-format-19 clang-tidy-19
+ci|clang-format-19 clang-tidy-22|clang-format 19 and clang-tidy 22|has_program clang-format-19 clang-tidy-22
 ci|shellcheck flake8 mypy|ShellCheck, flake8 and mypy|has_program shellcheck flake8 mypy
 ci|nodejs npm|Node.js 18.18 or later, with npm|has_program node npm
 ci|python3-pip|pip, for /usr/bin/python3|has_python_module pip
