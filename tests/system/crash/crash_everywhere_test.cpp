@@ -345,6 +345,12 @@ private:
     {
         return exchange(port, "POST", m_path, Site::headers(m_scenario.provider, m_key), m_body);
     }
+    // A new engine opens a database connection for its first authentication. While many engines start, that can time
+    // out, and the request gets 503 before it reaches any fault point. This request lacks only its query.
+    bool authenticates(std::uint16_t port) const
+    {
+        return Site::get(port, m_scenario.provider, "/operations").status == 400;
+    }
     bool waitFor(const std::string& query) const;
     bool waitUntilKilled();
     void endLeaseOfTheDead() const;
@@ -418,6 +424,8 @@ std::string Run::firstEngine()
     m_first = m_site.start("api", m_scenario.first + (m_scenario.isWarm ? ":2" : ""));
     if (!m_first)
         return "the engine does not start";
+    if (!eventually([this] { return authenticates(m_first->port()); }, kPatience))
+        return "the engine cannot authenticate the merchant";
     if (m_scenario.isWarm) {
         const std::string body = paymentFor(m_provider, kBehaviours[0].amount);
         if (const Reply paid = Site::post(m_first->port(), m_scenario.provider, body, freshKey()); paid.status != 201)
