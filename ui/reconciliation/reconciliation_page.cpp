@@ -230,7 +230,7 @@ void ReconciliationPage::showImport()
     const bool isAtWork = m_import->stage() != ImportPanel::Stage::Idle;
     if (!isAtWork && tab() == Tab::Import)
         showTab(Tab::Files);
-    tabs()->setTabVisible(static_cast<int>(Tab::Import), isAtWork);
+    tabs()->setShown(static_cast<int>(Tab::Import), isAtWork);
     if (m_import->stage() == ImportPanel::Stage::Ended && m_files->isVisible())
         m_files->refreshNow();
 }

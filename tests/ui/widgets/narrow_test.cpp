@@ -60,6 +60,37 @@ private Q_SLOTS:
                 QVERIFY2(!text.visibleLetters.intersects(button->geometry()), qPrintable(text.text));
     }
 
+    void aTabThatIsShownAgainGetsItsPlaceBack()
+    {
+        CountTabs tabs;
+        for (const QString& title : {u"Summary"_s, u"Request"_s, u"History"_s})
+            tabs.add(title);
+        tabs.resize(400, 34);
+        tabs.show();
+        const QRect request = tabs.tabRect(1), history = tabs.tabRect(2);
+        tabs.setShown(1, false);
+        QCOMPARE(tabs.tabRect(2).left(), request.left());
+        tabs.setShown(1, true);
+        tabs.setShown(2, true); // changes nothing
+        QCOMPARE(tabs.tabRect(1), request);
+        QCOMPARE(tabs.tabRect(2), history);
+    }
+
+    void tabsThatAreTranslatedWhileHiddenDoNotOverlap()
+    {
+        CountTabs tabs;
+        tabs.add(u"Özet"_s);
+        tabs.add(u"İstek"_s);
+        tabs.resize(400, 34);
+        tabs.show();
+        tabs.hide();
+        tabs.setTabText(0, u"Summary"_s);
+        tabs.setTabText(1, u"Request"_s);
+        tabs.setShown(1, true); // changes nothing
+        tabs.show();
+        QCOMPARE(test::misreadTexts(tabs).join(u", "_s), QString());
+    }
+
     void aViewsNameDoesNotWidenItsList()
     {
         ViewsButton views(u"approvals"_s, u"finance"_s, {});

@@ -337,9 +337,9 @@ void PaymentInspector::showRecord(const PaymentRecord& record)
     showCase(record);
     showHistory(record);
     m_tabs->setCount(AttemptsTab, static_cast<int>(record.attempts.size()));
-    m_tabs->setTabVisible(RequestTab, !record.key.isEmpty());
-    m_tabs->setTabVisible(AttemptsTab, record.kind != u"dispute" && record.kind != u"transfer");
-    m_tabs->setTabVisible(HistoryTab, record.kind != u"dispute");
+    m_tabs->setShown(RequestTab, !record.key.isEmpty());
+    m_tabs->setShown(AttemptsTab, record.kind != u"dispute" && record.kind != u"transfer");
+    m_tabs->setShown(HistoryTab, record.kind != u"dispute");
 }
 
 void PaymentInspector::showHistory(const PaymentRecord& record)

@@ -61,6 +61,13 @@ void CountTabs::setCount(int tab, int count)
     update();
 }
 
+// QTabBar::setTabVisible only schedules a layout, and a later call that changes nothing cancels it.
+void CountTabs::setShown(int tab, bool isShown)
+{
+    setTabVisible(tab, isShown);
+    setTabText(tab, tabText(tab)); // lays the tabs out now
+}
+
 int CountTabs::count(int tab) const
 {
     return tabData(tab).isValid() ? tabData(tab).toInt() : -1;

@@ -11,6 +11,7 @@ public:
     explicit CountTabs(QWidget* parent = nullptr);
     int add(const QString& word, int count = -1); // -1: no count
     void setCount(int tab, int count);
+    void setShown(int tab, bool isShown);
     void standAsTitle(); // in a page's title row: as high as a button, and without the line below
     bool isTitle() const { return m_isTitle; }
 
@@ -20,6 +21,8 @@ protected:
     QSize minimumTabSizeHint(int tab) const override;
 
 private:
+    using QTabBar::setTabVisible; // use setShown
+
     int count(int tab) const;
     int leftOf(int tab) const;
     QFont tabFont(bool isChosen) const;
