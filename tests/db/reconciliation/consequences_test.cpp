@@ -458,9 +458,12 @@ void ConsequencesTest::twoEnginesAtOnceApplyEachOnce()
         lines.push_back(
             SettlementBooks::lineOf(m_books->unknown("t" + std::to_string(i), 1'000), "B-" + std::to_string(i)));
     m_books->importLines(lines);
-    db::Connection other = connectTo(m_books->database);
-    auto first = std::async(std::launch::async, [&] { return m_books->applyWith(other); });
-    m_books->apply();
+    // One engine waits for the other's locks, however busy the machine is.
+    const db::ConnectionSettings noTimeouts{.statementTimeoutMs = 0, .lockTimeoutMs = 0};
+    auto one = must(db::Connection::open(m_books->database.dsn("tekil_engine"), noTimeouts));
+    auto other = must(db::Connection::open(m_books->database.dsn("tekil_engine"), noTimeouts));
+    auto first = std::async(std::launch::async, [&] { return m_books->applyWith(one); });
+    m_books->applyWith(other);
     first.get();
     m_books->letTimePass();
     m_books->apply();

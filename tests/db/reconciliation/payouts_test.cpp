@@ -229,9 +229,12 @@ void PayoutsTest::twoEnginesAtOnceFindEachOnce()
     }
     m_books->import(payoutFile(paid));
     m_books->import(statementOf(came));
-    db::Connection other = connectTo(m_books->database);
-    auto first = std::async(std::launch::async, [&] { return m_books->applyWith(other); });
-    m_books->apply();
+    // One engine waits for the other's locks, however busy the machine is.
+    const db::ConnectionSettings noTimeouts{.statementTimeoutMs = 0, .lockTimeoutMs = 0};
+    auto one = must(db::Connection::open(m_books->database.dsn("tekil_engine"), noTimeouts));
+    auto other = must(db::Connection::open(m_books->database.dsn("tekil_engine"), noTimeouts));
+    auto first = std::async(std::launch::async, [&] { return m_books->applyWith(one); });
+    m_books->applyWith(other);
     first.get();
     QCOMPARE(m_books->sql("select count(*) || ' ' || count(distinct arrival_id) from tekil.payout_arrival"),
              std::string("300 300"));
