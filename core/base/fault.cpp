@@ -1,5 +1,7 @@
 #include "core/base/fault.h"
 
+#include <spdlog/spdlog.h>
+
 #include <algorithm>
 #include <charconv>
 #include <csignal>
@@ -71,7 +73,9 @@ bool reached(Point point)
     switch (order.action) {
     case Action::Crash: std::raise(SIGKILL); break;
     case Action::Pause: std::raise(SIGSTOP); break;
-    case Action::Fail: return true;
+    case Action::Fail:
+        spdlog::warn("TEKIL_FAULT: injected failure at {}", kPoints[static_cast<std::size_t>(point)].name);
+        return true;
     }
     return false;
 }

@@ -355,6 +355,7 @@ private:
     bool waitUntilKilled();
     void endLeaseOfTheDead() const;
     bool waitUntilStopped() const;
+    bool waitUntilFailed() const;
 
     const Banks& m_banks;
     const Site& m_site;
@@ -449,8 +450,9 @@ std::string Run::firstEngine()
     if (m_scenario.pauses())
         return waitUntilStopped() ? "" : kNotReached;
     m_firstReply = m_asked.get();
-    if (m_scenario.crashes())
-        endLeaseOfTheDead();
+    if (!m_scenario.crashes())
+        return waitUntilFailed() ? "" : kNotReached;
+    endLeaseOfTheDead();
     return {};
 }
 
@@ -482,6 +484,13 @@ bool Run::waitUntilStopped() const
         std::this_thread::sleep_for(20ms);
     }
     return false;
+}
+
+// A 202 can be sent before the engine reaches the fault point.
+bool Run::waitUntilFailed() const
+{
+    const std::string line = "injected failure at " + m_scenario.place();
+    return eventually([&] { return m_first->log().find(line) != std::string::npos; }, 10s);
 }
 
 // The holder wakes up, does what it still means to do, and ends in order.
