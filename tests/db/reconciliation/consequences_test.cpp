@@ -5,8 +5,6 @@
 
 #include <QTest>
 
-#include <future>
-
 using namespace tekil;
 using namespace tekil::test;
 
@@ -458,13 +456,7 @@ void ConsequencesTest::twoEnginesAtOnceApplyEachOnce()
         lines.push_back(
             SettlementBooks::lineOf(m_books->unknown("t" + std::to_string(i), 1'000), "B-" + std::to_string(i)));
     m_books->importLines(lines);
-    // One engine waits for the other's locks, however busy the machine is.
-    const db::ConnectionSettings noTimeouts{.statementTimeoutMs = 0, .lockTimeoutMs = 0};
-    auto one = must(db::Connection::open(m_books->database.dsn("tekil_engine"), noTimeouts));
-    auto other = must(db::Connection::open(m_books->database.dsn("tekil_engine"), noTimeouts));
-    auto first = std::async(std::launch::async, [&] { return m_books->applyWith(one); });
-    m_books->applyWith(other);
-    first.get();
+    m_books->applyInTwoEngines();
     m_books->letTimePass();
     m_books->apply();
     QCOMPARE(m_books->sql("select count(*) from tekil.payment where status = 'Completed'"), std::string("41"));

@@ -7,7 +7,6 @@
 #include <QTest>
 
 #include <fstream>
-#include <future>
 #include <iterator>
 
 using namespace tekil;
@@ -229,13 +228,7 @@ void PayoutsTest::twoEnginesAtOnceFindEachOnce()
     }
     m_books->import(payoutFile(paid));
     m_books->import(statementOf(came));
-    // One engine waits for the other's locks, however busy the machine is.
-    const db::ConnectionSettings noTimeouts{.statementTimeoutMs = 0, .lockTimeoutMs = 0};
-    auto one = must(db::Connection::open(m_books->database.dsn("tekil_engine"), noTimeouts));
-    auto other = must(db::Connection::open(m_books->database.dsn("tekil_engine"), noTimeouts));
-    auto first = std::async(std::launch::async, [&] { return m_books->applyWith(one); });
-    m_books->applyWith(other);
-    first.get();
+    m_books->applyInTwoEngines();
     QCOMPARE(m_books->sql("select count(*) || ' ' || count(distinct arrival_id) from tekil.payout_arrival"),
              std::string("300 300"));
 }

@@ -6,6 +6,7 @@
 #include "core/reconciliation/settlement_import.h"
 #include "tests/db/refunds/refund_books.h"
 
+#include <future>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -125,6 +126,16 @@ public:
             more = applied.more;
         }
         return told(all);
+    }
+    // Without timeouts: one engine waits for the other's locks, however busy the machine is.
+    void applyInTwoEngines() const
+    {
+        const db::ConnectionSettings noTimeouts{.statementTimeoutMs = 0, .lockTimeoutMs = 0};
+        auto one = must(db::Connection::open(database.dsn("tekil_engine"), noTimeouts));
+        auto other = must(db::Connection::open(database.dsn("tekil_engine"), noTimeouts));
+        auto first = std::async(std::launch::async, [&] { return applyWith(one); });
+        applyWith(other);
+        first.get();
     }
     static std::string told(const Counts& counts)
     {
