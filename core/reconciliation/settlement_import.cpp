@@ -849,10 +849,11 @@ Result<ConsequenceReport> applyConsequences(db::Connection& connection, Uuid ins
         return rows.error();
     constexpr std::int64_t kMostPayouts = 1'000; // of the same days together, since one deposit may be several
     const auto settled = connection.run(sql::settlement::settlePayouts, db::Params().add(instance).add(kMostPayouts));
-    if (!settled)
-        return settled.error();
+    // Postings continue while payout matching fails.
     constexpr std::int64_t kMostFees = 1'000; // the clearing account stays locked while their fees are posted
     const auto cleared = connection.run(sql::settlement::clear, db::Params().add(instance).add(kMostFees));
+    if (!settled)
+        return settled.error();
     if (!cleared)
         return cleared.error();
     ConsequenceReport report;
