@@ -32,6 +32,7 @@ private Q_SLOTS:
     void oneDepositIsNeverTwoPayouts();
     void aHeldStatementProvesNothing();
     void twoEnginesAtOnceFindEachOnce();
+    void rulesThatJoinAllPayoutsEnableHashJoins();
     void aNotificationIsNoDeposit();
     void onlyTheProvidersOwnAccountTellsThatItHasNotArrived();
     void aMissingStatementProvesNothing();
@@ -231,6 +232,16 @@ void PayoutsTest::twoEnginesAtOnceFindEachOnce()
     m_books->applyInTwoEngines();
     QCOMPARE(m_books->sql("select count(*) || ' ' || count(distinct arrival_id) from tekil.payout_arrival"),
              std::string("300 300"));
+}
+
+// An engine's connection allows only nested loops, whose time is quadratic in the number of payouts.
+void PayoutsTest::rulesThatJoinAllPayoutsEnableHashJoins()
+{
+    QCOMPARE(m_books->sql("select string_agg(proname, ' ' order by proname) from pg_proc "
+                          "where pronamespace = 'tekil'::regnamespace and proname like 'fit\\_%' "
+                          "and (proname = 'fit_by_name' or 'enable_nestloop=off' = any (proconfig)) "
+                          "and not 'enable_hashjoin=on' = any (proconfig)"),
+             std::string());
 }
 
 // The account's statement tells the same money again.

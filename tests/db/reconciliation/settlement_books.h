@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/clock.h"
+#include "core/jobs/job_connection.h"
 #include "core/reconciliation/settlement_import.h"
 #include "tests/db/refunds/refund_books.h"
 
@@ -127,10 +128,11 @@ public:
         }
         return told(all);
     }
-    // Without timeouts: one engine waits for the other's locks, however busy the machine is.
+    // With an engine's planner settings, but no timeouts: one waits for the other's locks, however busy the machine is.
     void applyInTwoEngines() const
     {
-        const db::ConnectionSettings noTimeouts{.statementTimeoutMs = 0, .lockTimeoutMs = 0};
+        const db::ConnectionSettings noTimeouts{
+            .statementTimeoutMs = 0, .lockTimeoutMs = 0, .extra = jobs::batchSettings("test").extra};
         auto one = must(db::Connection::open(database.dsn("tekil_engine"), noTimeouts));
         auto other = must(db::Connection::open(database.dsn("tekil_engine"), noTimeouts));
         auto first = std::async(std::launch::async, [&] { return applyWith(one); });

@@ -7,6 +7,7 @@ create or replace function tekil.fit_by_name(payout_ids uuid[]) returns setof te
     language plpgsql stable
     set search_path = pg_catalog
     set enable_seqscan = off
+    set enable_hashjoin = on
     set plan_cache_mode = force_custom_plan
     set jit = off
 as $$

@@ -8,6 +8,7 @@ create or replace function tekil.fit_by_net(payout_ids uuid[]) returns setof tek
     set plan_cache_mode = force_custom_plan
     set enable_seqscan = off
     set enable_nestloop = off
+    set enable_hashjoin = on
     set jit = off
 as $$
 begin

@@ -7,6 +7,7 @@ create or replace function tekil.fit_by_sum(payout_ids uuid[]) returns setof tek
     set search_path = pg_catalog
     set enable_seqscan = off
     set enable_nestloop = off
+    set enable_hashjoin = on
     set plan_cache_mode = force_custom_plan
     set jit = off
 as $$
