@@ -71,19 +71,19 @@ class BankEntriesTest : public QObject {
             QCOMPARE(status() + m_shop->complaints(), expected);
         }
     }
-    // Imports a file while an engine's search, which cannot see it, is about to postpone the open payouts.
-    void importDuringASearch(const std::string& content)
+    // Imports a file while an engine's match, which cannot see it, is about to postpone the open payouts.
+    void importDuringMatching(const std::string& content)
     {
         m_shop->sql("update tekil.payout set next_at = clock_timestamp()");
-        auto search = must(db::Transaction::begin(m_shop->engine));
-        must(search.run(sql::settlement::settlePayouts, db::Params().add(m_shop->instance).add(std::int64_t{10})));
+        auto match = must(db::Transaction::begin(m_shop->engine));
+        must(match.run(sql::settlement::settlePayouts, db::Params().add(m_shop->instance).add(std::int64_t{10})));
         auto imported = std::async(std::launch::async,
                                    [&] { return SettlementBooks::importWith(m_shop->importer, content); });
         const std::string blocked = "select count(*) from pg_stat_activity where application_name = 'tekil settlement' "
                                     "and wait_event_type = 'Lock' and datname = current_database()";
         while (imported.wait_for(std::chrono::milliseconds(5)) != std::future_status::ready
                && m_shop->sql(blocked) == "0") {}
-        must(search.commit());
+        must(match.commit());
         must(imported.get());
         must(reconciliation::applyConsequences(m_shop->engine, m_shop->instance));
     }
@@ -157,20 +157,20 @@ private Q_SLOTS:
         QCOMPARE(m_shop->sql("select reference from console.payout"), "po_52Lm08Rv"s);
     }
 
-    void aStatementThatComesDuringASearchIsMatchedAtOnce()
+    void aStatementThatComesDuringMatchingIsMatchedAtOnce()
     {
         m_shop = std::make_unique<ShopBooks>();
         m_shop->load(stripePayout("4QX81TRC7"));
-        importDuringASearch(statement({entry(14, 96, u"STRIPE 4QX81TRC7"_s)}));
+        importDuringMatching(statement({entry(14, 96, u"STRIPE 4QX81TRC7"_s)}));
         QCOMPARE(status(), "0/1/0"s);
     }
 
-    void aTraceIdThatComesDuringASearchIsMatchedAtOnce()
+    void aTraceIdThatComesDuringMatchingIsMatchedAtOnce()
     {
         m_shop = std::make_unique<ShopBooks>();
         m_shop->load(stripePayout(""));
         m_shop->load(statement({entry(14, 96, u"STRIPE 4QX81TRC7"_s)}));
-        importDuringASearch(stripePayout("4QX81TRC7"));
+        importDuringMatching(stripePayout("4QX81TRC7"));
         QCOMPARE(status(), "0/1/0"s);
     }
 

@@ -26,7 +26,7 @@ begin
     end if;
     update tekil.payout p set next_at = clock_timestamp()
      where p.payout_id in (select o.payout_id from tekil.payout o
-                            where o.provider_id = file.provider_id and o.next_at is not null
+                            where o.provider_id = file.provider_id and o.next_at is not null -- even if already due: see README.md
                               and o.names && array(select t.reference from tekil.payout_trace t where t.file_id = file.file_id)
                             order by o.payout_id for no key update);
     perform tekil.fail_payouts(file.provider_id);

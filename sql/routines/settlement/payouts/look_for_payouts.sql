@@ -9,7 +9,7 @@ as $$
               from (select min(d.came_on) as first_on, max(d.came_on) as last_on
                       from tekil.deposit d where d.file_id = look_for_payouts.file_id) t
               join tekil.payout o on o.pays_on between t.first_on - 90 and t.last_on
-             where o.next_at is not null -- even if due: a running search cannot see this file, and will postpone it
+             where o.next_at is not null -- even if already due: see README.md
                 -- The statement may have the commission that explains the excess.
                 or o.payout_id in (select c.subject from tekil.reconciliation_case c where c.kind = 'payout_over' and c.state = 'open')
              order by o.payout_id for no key update of o) o
