@@ -1,6 +1,6 @@
 # Tekil: a payment and reconciliation engine on PostgreSQL, and the console that people work at.
 cmake_minimum_required(VERSION 3.25)
-project(Tekil VERSION 0.4.0 LANGUAGES CXX)
+project(Tekil VERSION 0.5.0 LANGUAGES CXX)
 if(POLICY CMP0167)
     cmake_policy(SET CMP0167 NEW) # find Boost by its own package files
 endif()
