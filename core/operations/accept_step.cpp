@@ -12,7 +12,17 @@ namespace tekil::operations {
 namespace {
 
 // Of operations.accept.
-enum Column : std::uint8_t { Id, Verdict, FirstOperation, Status, Body, SendBefore, RemainingUs, PaymentReference };
+enum Column : std::uint8_t {
+    Id,
+    Verdict,
+    FirstOperation,
+    Status,
+    Body,
+    SendBefore,
+    RemainingUs,
+    PaymentReference,
+    FullRefundAmount
+};
 
 Response wrongStatus(std::string detail)
 {
@@ -73,6 +83,8 @@ Result<void> AcceptStep::run(db::Connection& connection, Batch& batch)
     ByOperation waiting(batch);
     for (int row = 0; row < rows->count(); ++row) {
         const OperationPtr operation = waiting.take(rows->uuid(row, Id));
+        if (const auto amount = rows->optionalInt64(row, FullRefundAmount))
+            operation->setAmount(Money(*amount, operation->request().amount.currency()));
         if (rows->text(row, Verdict) == "accepted")
             accepted(operation, *rows, row, began);
         else
@@ -125,6 +137,10 @@ Result<db::Rows> AcceptStep::accept(db::Connection& connection, const Batch& bat
 {
     const Options& options = m_context.options;
     const bool onlyPayments = std::ranges::all_of(batch, &Operation::isNewPayment);
+    std::vector<Uuid> fullRefunds;
+    for (const OperationPtr& operation : batch)
+        if (operation->request().isFullRefund)
+            fullRefunds.push_back(operation->id);
     if (options.queuesPayments) {
         std::vector<Uuid> queued;
         for (const OperationPtr& operation : batch)
@@ -132,7 +148,7 @@ Result<db::Rows> AcceptStep::accept(db::Connection& connection, const Batch& bat
                 queued.push_back(operation->id);
         db::Params params = idsAndEpochs(batch);
         params.add(options.instance).add(queued).add(milliseconds(options.lease)).add(onlyPayments ? "payment" : "any");
-        return connection.run(sql::operations::acceptQueued, params);
+        return connection.run(sql::operations::acceptQueued, params.add(fullRefunds));
     }
     std::vector<db::Arguments> items;
     for (const OperationPtr& operation : batch) {
@@ -143,7 +159,7 @@ Result<db::Rows> AcceptStep::accept(db::Connection& connection, const Batch& bat
     }
     items[0].set("instance", options.instance).set("announce", options.hasSubscribers());
     items[0].set("lease", milliseconds(options.lease)).set("margin", providers::kSendMargin);
-    items[0].set("only_payments", onlyPayments);
+    items[0].set("only_payments", onlyPayments).set("full_refunds", fullRefunds);
     return db::runBatch(connection, sql::operations::accept, items);
 }
 

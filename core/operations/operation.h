@@ -76,6 +76,9 @@ public:
     bool isRecovered() const { return origin == Origin::Takeover || origin == Origin::LateInquiry; }
     bool isAccepted() const { return progress != Progress::Claimed; }
 
+    // Only for a full refund, before it counts as accepted.
+    void setAmount(Money amount) { m_submission.request.amount = amount; }
+
     // Only the first response reaches the client.
     void respond(Response response);
     bool hasResponded() const { return m_hasResponded; }

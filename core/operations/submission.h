@@ -37,6 +37,7 @@ struct Request {
     std::optional<providers::Checkout> checkout = {};
     std::optional<std::string> destination = {}; // a withdrawal's token
     std::optional<std::string> metadata = {}; // canonical JSON
+    bool isFullRefund = false; // its amount is provisional until its accept, which takes what is left of the payment
 
     // Whether the money comes through the provider, and not from an account.
     bool paysByCard() const { return !method.empty() || checkout; }

@@ -63,7 +63,8 @@ std::variant<operations::Submission, operations::Response> FollowUp::resolve(con
                     .provider = std::string(rows.text(row, Provider)),
                     .kind = refund ? OperationKind::Refund : std::get<StepRequest>(request).kind,
                     .paymentId = paymentId,
-                    .metadata = refund ? refund->metadata : std::nullopt},
+                    .metadata = refund ? refund->metadata : std::nullopt,
+                    .isFullRefund = isFull},
         .hash = std::visit([&](const auto& each) { return canonicalHash(each, paymentId.text(), *amount); }, request)};
 }
 

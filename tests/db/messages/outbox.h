@@ -53,7 +53,8 @@ public:
                                                            .add(instance)
                                                            .add(ids)
                                                            .add("1 hour")
-                                                           .add("payment")));
+                                                           .add("payment")
+                                                           .add("{}")));
         return wanted.id;
     }
 

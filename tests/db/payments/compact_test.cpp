@@ -25,7 +25,7 @@ struct Sent : Books {
         claim({{.key = "k", .invoice = "1", .amountMinor = 1'250, .id = kId}});
         db::Params params;
         params.add(std::vector{kId}).add("{1}").add(instance).add(false).add(std::vector{request}).add("{1}");
-        must(engine.run(sql::operations::accept, params.add("30 s").add("500 ms").add(true)));
+        must(engine.run(sql::operations::accept, params.add("30 s").add("500 ms").add(true).add("{}")));
     }
 
     // Whether it was completed.

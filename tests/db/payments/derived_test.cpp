@@ -24,7 +24,7 @@ bool acceptAndSend(Books& books, const Wanted& wanted, const std::string& body, 
     db::Params params;
     params.add(std::vector<Uuid>{wanted.id}).add(std::vector<std::int64_t>{1}).add(books.instance).add(false);
     params.add(std::vector<std::string>{body}).add(std::vector<std::int64_t>{version}).add("30 s").add("500 ms");
-    return !must(books.engine.run(sql::operations::accept, params.add(true))).isNull(0, 5);
+    return !must(books.engine.run(sql::operations::accept, params.add(true).add("{}"))).isNull(0, 5);
 }
 
 const std::string kAnswerFacts
