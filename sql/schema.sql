@@ -2124,7 +2124,7 @@ CREATE TABLE provider (
     definite_refusals integer[] NOT NULL DEFAULT '{}'::integer[],
     created_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
     breaker_min_calls integer NOT NULL DEFAULT 20,
-    -- Of at least breaker_min_calls calls within breaker_window, this share without a connection or an answer opens it.
+    -- Of at least breaker_min_calls calls within breaker_window, this share of failures opens it.
     breaker_percent integer NOT NULL DEFAULT 50,
     breaker_window interval NOT NULL DEFAULT '00:00:30'::interval,
     breaker_open interval NOT NULL DEFAULT '00:00:05'::interval,
@@ -2163,11 +2163,14 @@ CREATE TABLE provider (
     payout_merchant_id bigint,
     expects_other_traffic boolean NOT NULL DEFAULT false,
     payment_methods text,
+    -- With fewer than breaker_min_calls calls, so many different operations that fail in a row open it.
+    breaker_failures integer NOT NULL DEFAULT 3,
     CONSTRAINT provider_pkey PRIMARY KEY (provider_id),
     CONSTRAINT provider_name_key UNIQUE (name),
     CONSTRAINT provider_kind_fkey FOREIGN KEY (kind) REFERENCES provider_kind(kind),
     CONSTRAINT provider_payout_merchant FOREIGN KEY (payout_merchant_id) REFERENCES merchant(merchant_id) NOT VALID,
     CONSTRAINT provider_base_url_check CHECK (base_url ~ '^https?://[^/?#[:space:]]+(/[^?#[:space:]]*)?$'::text),
+    CONSTRAINT provider_breaker_failures_check CHECK (breaker_failures >= 1) NOT VALID,
     CONSTRAINT provider_breaker_min_calls_check CHECK (breaker_min_calls >= 1 AND breaker_min_calls <= 100000),
     CONSTRAINT provider_breaker_open_check CHECK (breaker_open > '00:00:00'::interval),
     CONSTRAINT provider_breaker_percent_check CHECK (breaker_percent >= 1 AND breaker_percent <= 100),
