@@ -1,4 +1,4 @@
--- needs: refunds/is_netted holds/refund_room cost/payment_cost refunds/may_be_refunded actions/effect_json ledger/reversal_effect ledger/account_balance
+-- needs: holds/refund_room cost/payment_cost refunds/may_be_refunded actions/effect_json ledger/reversal_effect ledger/account_balance
 -- What giving back a part of a payment would do. A null amount means all that is left.
 create or replace function tekil.look_at_reversal(look tekil.action_look, paid tekil.payment, amount_minor bigint)
     returns tekil.action_look
@@ -7,7 +7,7 @@ create or replace function tekil.look_at_reversal(look tekil.action_look, paid t
 as $$
 declare
     remains bigint := greatest(tekil.refund_room(paid), 0);
-    free bigint;
+    debited tekil.account_balance;
 begin
     look.facts := jsonb_build_object('status', coalesce(paid.stage, paid.status), 'leftMinor', remains);
     look.amount_minor := coalesce(amount_minor, remains);
@@ -21,8 +21,9 @@ begin
                     'refundedMinor', paid.refunded_minor, 'refundHeldMinor', paid.refund_held_minor),
                 'after', jsonb_build_object('status', paid.status, 'leftMinor', remains - look.amount_minor,
                     'refundedMinor', paid.refunded_minor + look.amount_minor, 'refundHeldMinor', paid.refund_held_minor));
-        select a.available_minor into free from tekil.account_balance a where a.account_id = paid.collection_account_id;
-        look.warnings := case when free >= look.amount_minor then '[]' when tekil.is_netted(paid.operation_id) then '["creates_debt"]'
+        select * into debited from tekil.account_balance a where a.account_id = paid.collection_account_id;
+        look.warnings := case when debited.available_minor >= look.amount_minor then '[]'
+                              when debited.status = 'open' then '["creates_debt"]'
                               else '["insufficient"]' end::jsonb;
         if tekil.may_be_refunded(paid.operation_id) then
             look.warnings := look.warnings || '["possibly_refunded"]';

@@ -16,6 +16,11 @@ begin
     perform tekil.post(array[row (md5('write-off ' || found.case_id)::uuid, 'write_off', null, null, posted_by)::tekil.transaction_row], array(
         select row (e.operation_id, e.part, e.line, e.account_id, e.amount_minor, e.currency, null)::tekil.effect_row
           from tekil.write_off_effect(found.case_id) e), moment);
+    if found.kind = 'debt' and not exists (select from tekil.ledger_entry e
+                                            where e.transaction_id = md5('write-off ' || found.case_id)::uuid
+                                              and e.amount_minor = held.amount_minor) then
+        raise exception 'the wallets that cover this debt changed meanwhile' using errcode = '40001';
+    end if;
     perform tekil.change_debt((found.facts ->> 'accountId')::bigint, 'written_off', -held.amount_minor,
                               md5('write-off ' || found.case_id)::uuid, null) where found.kind = 'debt';
     update tekil.payout p set written_off_minor = s.awaited_minor

@@ -1,4 +1,4 @@
--- needs: holds/release_hold disputes/run_dispute_entry disputes/contradicted_disputes corrections/correct_case cost/review_refunds_due actions/action_run bookings/booking_effect bookings/record_booked_refund bookings/review_cases ledger/system_account bookings/preview_booking debts/post_or_owe debts/reinstate_debt
+-- needs: holds/release_hold disputes/run_dispute_entry disputes/contradicted_disputes corrections/correct_case cost/review_refunds_due actions/action_run bookings/booking_effect bookings/record_booked_refund bookings/review_cases ledger/system_account bookings/preview_booking debts/post_or_owe
 -- Posts an approved book_difference and closes its case, along with any case that reports the same movements.
 create or replace function tekil.run_booking(held tekil.action_request, posted_by text) returns tekil.action_run
     language plpgsql
@@ -42,9 +42,8 @@ begin
         if not booking.is_approved then
             raise exception 'the case or an account changed while it was being booked' using errcode = 'P0001';
         end if;
-        perform tekil.reinstate_debt(accounts[2], held.operation_id, m.amount_minor, posted_by)
-          where m.amount_minor > 0 and (m.kind in ('chargeback', 'refund_failure') or booking.credit <> 'suspense' and held.operation_id is not null);
-        perform tekil.post_or_owe(id, m.kind, accounts[1], accounts[2], abs(m.amount_minor), posted_by, held.operation_id);
+        perform tekil.post_or_owe(id, m.kind, accounts[1], accounts[2], abs(m.amount_minor), posted_by, held.operation_id,
+                                  coalesce(m.refund_id, held.operation_id, c.subject));
         if m.refund_id is not null then
             perform tekil.record_booked_refund(c, m, accounts[1], posted_by);
         end if;

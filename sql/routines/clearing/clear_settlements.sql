@@ -1,4 +1,4 @@
--- needs: clearing/note_posting_failure clearing/lines/clear_file clearing/lines/release_reserves clearing/payouts/clear_payout clearing/report/refresh_clearing_items unsettled/settle_due_lines debts/open_debt_case
+-- needs: clearing/note_posting_failure clearing/lines/clear_file clearing/lines/release_reserves clearing/payouts/clear_payout clearing/report/refresh_clearing_items unsettled/settle_due_lines debts/review_debt
 -- One batch of the postings that return a clearing account to zero: first the lines of applied files, then the payouts, whose share
 -- depends on those lines. With nothing to post, it does what has come due and refreshes the clearing report. Returns whether more is due.
 -- A failed batch delays only its provider. It runs as the owner, so an engine cannot choose what is posted.
@@ -32,7 +32,7 @@ begin
         if tekil.release_reserves(most, posted_by) or tekil.settle_due_lines(most) then
             return true;
         end if;
-        perform tekil.open_debt_case(d.account_id, d.owed_minor, gen_random_uuid(), null)
+        perform tekil.review_debt(d.account_id, null)
            from (select * from tekil.debt x where x.case_due_at <= now() limit 1 for update skip locked) d;
         return found or tekil.refresh_clearing_items(most);
     end if;

@@ -1,8 +1,10 @@
--- needs: ledger/fold_account posting/post debts/advance ledger/lock_accounts
+-- needs: ledger/fold_account posting/post debts/advance debts/note_debt_causes debts/reverse_write_offs ledger/lock_accounts
 -- Posts entries that cannot be declined, at a time that may be past. An account owes what it lacks. That has a case at once after a
 -- chargeback, or after a payout of money that may also have been withdrawn.
+-- `movements` are the same entries by their cause; see tekil.reverse_write_offs.
 -- The ledger check's checkpoints take in the earlier entries. If a step of that check is running, it sums those accounts again instead.
-create or replace function tekil.post_dated(transactions tekil.transaction_row[], effects tekil.effect_row[], moment timestamptz) returns void
+create or replace function tekil.post_dated(transactions tekil.transaction_row[], effects tekil.effect_row[], moment timestamptz,
+    movements tekil.debt_movement[]) returns void
     language plpgsql
     set search_path = pg_catalog
 as $$
@@ -11,12 +13,13 @@ declare
     accounts constant bigint[] := array(select distinct e.account_id from unnest(effects) e);
 begin
     perform tekil.lock_accounts(accounts);
+    perform tekil.reverse_write_offs(movements, (transactions[1]).posted_by);
     -- The debt is today's, because it follows from today's balance.
-    perform tekil.advance(d.account_id, d.amount_minor, greatest(moment - interval '1 microsecond', transaction_timestamp()),
+    perform tekil.note_debt_causes(tekil.advance(d.account_id, d.amount_minor, greatest(moment - interval '1 microsecond', transaction_timestamp()),
                 (transactions[1]).posted_by, disputed, disputed is null and not exists (
                     select from tekil.withdrawal w
                      where w.account_id = d.account_id and w.created_at > now() - interval '30 days' and w.status <> 'Failed'
-                       and exists (select from unnest(transactions) t where t.kind = 'payout')))
+                       and exists (select from unnest(transactions) t where t.kind = 'payout'))), movements)
        from (select e.account_id, -sum(e.amount_minor)::bigint as amount_minor from unnest(effects) e
               group by 1 having sum(e.amount_minor) < 0 order by 1) d;
     perform tekil.fold_account(a.account_id) from tekil.account a where a.account_id = any (accounts) and a.posting_mode = 'append_only';
@@ -30,4 +33,4 @@ begin
     end if;
 end
 $$;
-revoke all on function tekil.post_dated from public;
+revoke all on function tekil.post_dated(tekil.transaction_row[], tekil.effect_row[], timestamptz, tekil.debt_movement[]) from public;

@@ -1,4 +1,4 @@
--- needs: cost/payment_cost ledger/effect_preview settlement/payouts/payout_standing settlement/matching/charge_lines
+-- needs: cost/payment_cost debts/unspent_wallets ledger/effect_preview settlement/payouts/payout_standing settlement/matching/charge_lines
 -- What writing a case off posts, decided from rows alone: the difference between what was written off of its payout or charge so far and
 -- what is missing now. What will not come is a loss, and the provider owes that much less; what came beyond what is known is owed to
 -- somebody yet unknown, as with a charge's excess. So what comes after it was written off takes its loss back. The transaction's id is made of
@@ -27,7 +27,8 @@ as $$
                       -- A charge that a file tells after all is no loss.
                       when 'missing_charge' then case when exists (select from tekil.charge_lines(c.operation_id)) then 0
                            else (tekil.payment_cost(p)).refundable_minor end
-                      when 'debt' then c.at_risk_minor
+                      when 'debt' then (select greatest(d.owed_minor - tekil.unspent_wallets(d.account_id), 0)
+                                          from tekil.debt d where d.account_id = (c.facts ->> 'accountId')::bigint)
                       else s.awaited_minor end as missing) m
       cross join lateral (values ('loss', greatest(m.so_far, 0) - greatest(m.missing, 0)),
                                  ('suspense', greatest(- m.missing, 0) - greatest(- m.so_far, 0)),

@@ -2,7 +2,8 @@
 -- Starts a refund of a Completed payment, once for each id: its amount is reserved on the collection account and counted
 -- against the payment. An operator's refund has no claim yet, and is scheduled here.
 -- Outcomes: started | repeated (the same again: nothing moves) | other (the id is used for something else) | no_payment |
--- not_completed | exceeds (more than is left) | insufficient (the collection account has too little).
+-- not_completed | exceeds (more than is left) | insufficient (the collection account has too little, and the refund may
+-- not leave a debt).
 -- Locks: payment, account. merchant_key is the idempotency key of the merchant who asks; null of an operator.
 create or replace function tekil.start_refund(refund_id uuid, operation_id uuid, amount_minor bigint, reason text,
     requested_by text, merchant_key text) returns text

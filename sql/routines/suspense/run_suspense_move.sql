@@ -9,7 +9,8 @@ declare
         select coalesce((e ->> 'accountId')::bigint, tekil.system_account(e ->> 'purpose', held.currency, null))
           from jsonb_array_elements(held.effect -> 'entries') e order by (e ->> 'amountMinor')::bigint);
 begin
-    perform tekil.post_or_owe(held.request_id, 'suspense', accounts[1], accounts[2], held.amount_minor, posted_by, held.operation_id);
+    perform tekil.post_or_owe(held.request_id, 'suspense', accounts[1], accounts[2], held.amount_minor, posted_by, held.operation_id,
+                              held.operation_id);
     perform tekil.assign_suspense(e, held.object_id::bigint, e.amount_minor, '{}')
        from tekil.ledger_entry e join tekil.account a using (account_id)
       where e.transaction_id = held.request_id and a.purpose = 'suspense';

@@ -11,9 +11,9 @@ declare
                                   from tekil.account a where a.account_id = w.account_id);
 begin
     if amount_minor > 0 then
-        perform tekil.post_or_owe(transaction_id, kind, account, clearing, amount_minor, posted_by, null);
+        perform tekil.post_or_owe(transaction_id, kind, account, clearing, amount_minor, posted_by, null, w.withdrawal_id);
     else
-        perform tekil.post_transfer(transaction_id, kind, clearing, account, -amount_minor, posted_by);
+        perform tekil.post_or_owe(transaction_id, kind, clearing, account, -amount_minor, posted_by, null, w.withdrawal_id);
     end if;
     insert into tekil.withdrawal_posting values (transaction_id, w.withdrawal_id);
 end

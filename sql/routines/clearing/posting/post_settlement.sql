@@ -28,7 +28,11 @@ begin
                array_agg(row (n.transaction_id, 'entry', 1, accounts ->> concat(n.debit, n.currency, n.merchant_id), -n.amount_minor, n.currency,
                               null)::tekil.effect_row)
                || array_agg(row (n.transaction_id, 'entry', 2, accounts ->> concat(n.credit, n.currency, n.merchant_id), n.amount_minor, n.currency,
-                                 null)::tekil.effect_row) as effects
+                                 null)::tekil.effect_row) as effects,
+               array_agg(tekil.debt_movement_of((accounts ->> concat('collection', n.currency, n.merchant_id))::bigint,
+                             tekil.settlement_cause(n.payment_id, n.withdrawal_id, n.payout_id, n.line_id),
+                             case n.credit when 'collection' then n.amount_minor else -n.amount_minor end))
+                   filter (where 'collection' in (n.debit, n.credit)) as movements
           from noted n
          cross join lateral (select case when n.part like '%fee' then 'fee' when n.part like '%payout' then 'payout'
                                          when n.part in ('conversion', 'rounding', 'other_traffic', 'bank_entry') then n.part
@@ -36,7 +40,7 @@ begin
          group by n.source_date order by n.source_date
     loop
         perform tekil.lock_accounts(array(select a.value::bigint from jsonb_each_text(accounts) a));
-        perform tekil.post_dated(one_day.transactions, one_day.effects, tekil.time_in_day(one_day.source_date));
+        perform tekil.post_dated(one_day.transactions, one_day.effects, tekil.time_in_day(one_day.source_date), one_day.movements);
     end loop;
     perform tekil.count_reserve(provider, l.currency, l.merchant_id, sum(l.amount_minor)::bigint, min(l.source_date))
        from unnest(legs) l where l.debit = 'reserve' group by l.currency, l.merchant_id;
