@@ -12,6 +12,7 @@ listed as (
         and a.kind <> 'system' and a.collection_of is distinct from $1
       order by g.account_id limit $3)
     order by 1, 2 limit $3)
-select tekil.account_json($1, l.account_id), l.account_id::text
-  from (select) one left join listed l on true
- order by l.part, l.account_id
+select j.body, j.account_id::text
+  from (select) one
+  left join tekil.accounts_json($1, array(select l.account_id from listed l order by l.part, l.account_id)) j on true
+ order by j.place

@@ -5,6 +5,14 @@ create or replace function tekil.decide_states(held tekil.finish_row[], moment t
     language plpgsql stable
     set search_path = pg_catalog
 as $$
+declare
+    -- Refunds and withdrawals that the engine has given up, and of which nothing was ever sent.
+    unsent constant uuid[] := (
+        select array_agg(h.operation_id) from unnest(held) h
+         where h.outcome = 'expired' and h.kind in ('refund', 'withdrawal') and h.was = 'Processing'
+           and h.code is distinct from 'inquiry_failed'
+           and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent'));
+    obstacles constant jsonb := (select jsonb_object_agg(o.operation_id, o.obstacle) from tekil.send_obstacles(unsent) o);
 begin
     return array(
         select row (h.arrival, h.operation_id, h.kind, h.merchant_id, h.idempotency_key, h.amount_minor, h.currency, h.attempt,
@@ -41,10 +49,7 @@ begin
               from tekil.provider v where v.provider_id = o.provider_id)), null)::tekil.finish_row
           from unnest(held) h
          cross join lateral (select x.provider_id, x.payment_id, x.created_at from tekil.operation x where x.operation_id = h.operation_id limit 1) o
-         cross join lateral (
-               select case when h.outcome = 'expired' and h.kind in ('refund', 'withdrawal') and h.was = 'Processing' and h.code is distinct from 'inquiry_failed'
-                            and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent')
-                           then tekil.send_obstacle(h.kind, h.operation_id) end as obstacle offset 0) s);
+         cross join lateral (select obstacles ->> h.operation_id::text as obstacle) s);
 end
 $$;
 revoke all on function tekil.decide_states from public;

@@ -1,4 +1,4 @@
--- needs: unsettled/settled_money
+-- needs: unsettled/withdrawal_limit
 -- Raises the alarm of each merchant whose newly paid withdrawals among these took unsettled money, unless it is active.
 -- The check reads every unreported payment. If it times out, the alarm is raised too, because a retry would stop the clearing report for good.
 create or replace function tekil.flag_unsettled_withdrawals(ids uuid[]) returns void
@@ -11,7 +11,7 @@ declare
     has_timed_out boolean := false;
 begin
     for batch in
-        select m.merchant_id, m.name, w.currency, array_agg(w.account_id) as accounts
+        select m.merchant_id, m.name, w.currency
           from unnest(ids) i (id) cross join lateral (select * from tekil.withdrawal x where x.withdrawal_id = i.id offset 0) w
           join tekil.merchant m using (merchant_id)
          where w.status = 'Completed' and w.returned_at is null and not m.withdraws_settled_only and w.completed_at > now() - interval '1 day'
@@ -24,9 +24,7 @@ begin
          group by 1, 2, 3
     loop
         begin
-            continue when not has_timed_out and not exists (
-                select from tekil.settled_money(batch.merchant_id, batch.currency, batch.accounts, false) s
-                 where least(s.amount_minor, s.total_minor) < 0);
+            continue when not has_timed_out and tekil.withdrawal_limit(batch.merchant_id, batch.currency, false, 0) = 0;
         exception when query_canceled then
             has_timed_out := true;
         end;

@@ -19,7 +19,6 @@ begin
     select l.line_id, p.merchant_id,
            case when k.is_converted then tekil.collection_account(p.merchant_id, c.currency) else p.collection_account_id end,
            case when c.currency <> p.currency and not k.is_converted then l.amount_minor
-                when p.source = 'top_up' then c.claimed_minor
                 else c.claimed_minor - c.adjusted_minor - case when owners.merchant_pays_fees then c.fee_minor else 0 end end,
            p.created_at, l.available_on
       from (select x.*, coalesce(x.value_date, file_day, coalesce(x.event_at::date, x.booking_date, today) + 30) as available_on

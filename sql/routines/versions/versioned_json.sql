@@ -1,6 +1,7 @@
--- needs: versions/provider_error_json clearing/merchant_fee unsettled/withdrawable versions/with_members corrections/with_correction overview/pending_operation payments/amount_text
+-- needs: versions/provider_error_json clearing/merchant_fee versions/with_members corrections/with_correction overview/pending_operation payments/amount_text
 -- An object as its merchant's API version shows it. `body` is version 1's JSON, whose first member identifies the object.
 -- Every member of version 2 is added here, so a reader that does not call this, such as an older engine, serves version 1.
+-- Accounts are the exception: see tekil.accounts_json.
 create or replace function tekil.versioned_json(merchant bigint, body text) returns text
     language plpgsql stable strict
     set search_path = pg_catalog
@@ -9,20 +10,11 @@ declare
     id_member constant text := split_part(body, '"', 2);
     shown_status constant text := split_part(body, ',"status":"', 2);
     object uuid;
-    account bigint;
-    exponent smallint;
     members text;
     is_staged boolean;
 begin
     if (select m.api_version from tekil.merchant m where m.merchant_id = merchant) = 1 then
         return body;
-    elsif id_member = 'accountId' then
-        account := btrim(split_part(body, '"', 3), ':,');
-        exponent := (select c.exponent from tekil.currency c where c.code = body::json ->> 'currency');
-        return tekil.with_members(body, ',"held":"' || tekil.amount_text(
-            (select coalesce(sum(r.amount_minor), 0)::bigint from tekil.stored_reservation r
-              where r.account_id = account and r.is_indexed and r.status = 'Active' and r.holder = 'case'), exponent)
-            || '","withdrawable":"' || tekil.amount_text(tekil.withdrawable(merchant, account), exponent) || '"');
     -- Matching the whole body is slow. 54 characters hold the longest first member, withdrawalId.
     elsif left(body, 54) !~ '^\{"(operation|refund|withdrawal)Id":"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"' or right(body, 1) <> '}' then
         return body; -- also a damaged message, which must not fail its batch

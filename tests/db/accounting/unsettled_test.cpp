@@ -53,6 +53,73 @@ private Q_SLOTS:
         QCOMPARE(shop.withdraw(40'000, shop.wallet), "Completed");
     }
 
+    // A seller's sale of 1,000.00 has settled, and 800.00 of it are in the seller's wallet.
+    void oneLimitCoversAllAccounts_data() // NOLINT(readability-identifier-naming): QTest's name
+    {
+        QTest::addColumn<QString>("then");
+        QTest::addColumn<int>("withdrawableMinor");
+        const auto row = [](const char* then, int minor) { QTest::newRow(then) << QString::fromLatin1(then) << minor; };
+        row("nothing", 80'000);
+        row("a small reserve", 80'000);
+        row("a large reserve", 50'000);
+        row("a late value date", 80'000);
+        row("a chargeback", 10'000);
+        row("a case that finds too little", 10'000);
+        row("another wallet's debt", 70'000);
+        row("the collection account withdraws", 0);
+    }
+    void oneLimitCoversAllAccounts()
+    {
+        const QFETCH(QString, then);
+        const QFETCH(int, withdrawableMinor);
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        const std::string other = std::to_string(openCustomerAccount(shop.books.owner, "TRY"));
+        shop.books.sql("insert into tekil.merchant_account values (" + std::to_string(shop.id) + ", " + other + ")");
+        shop.sell("a", 100'000);
+        shop.report({{"charge", 100'000, 0, "pi_a"}});
+        QVERIFY(shop.transfer(shop.collection, shop.wallet, 80'000));
+        if (then.endsWith(u"reserve"))
+            shop.report({{"risk_reserved_funds", then.contains(u"small") ? -5'000 : -50'000}});
+        if (then == u"a late value date")
+            shop.report({{"charge", 3'000, 0, "pi_" + shop.sell("late", 3'000)->request().invoiceId, 330}});
+        if (then == u"a chargeback" || then == u"a case that finds too little")
+            shop.report({{then == u"a chargeback" ? "dispute" : "refund", -90'000, 0, "pi_a"}});
+        if (then == u"another wallet's debt") {
+            shop.sell("top-up", 30'000, R"(,"creditAccountId":)" + other);
+            shop.report({{"charge", 30'000, 0, "pi_top-up"}});
+            QVERIFY(shop.transfer(other, shop.collection, 30'000));
+            QCOMPARE(shop.withdraw(30'000), "Completed");
+            shop.report({{"dispute", -30'000, 0, "pi_top-up"}});
+        }
+        shop.sell("unsettled", 200'000);
+        if (then == u"the collection account withdraws")
+            QCOMPARE(shop.withdraw(100'000), "Completed");
+        else if (then != u"another wallet's debt")
+            QVERIFY(shop.transfer(shop.collection, other, 100'000));
+        QCOMPARE(shop.balance(shop.wallet), "800.00 0.00 " + decimalFromMinor(withdrawableMinor, 2));
+        QCOMPARE(shop.withdraw(withdrawableMinor + 1, shop.wallet), "Failed");
+        if (withdrawableMinor > 0)
+            QCOMPARE(shop.withdraw(withdrawableMinor, shop.wallet), "Completed");
+    }
+
+    void aLowerLimitStopsOnlyTheNewestWithdrawalsThatDoNotFit()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        shop.sell("a", 30'000);
+        shop.report({{"charge", 30'000, 0, "pi_a"}});
+        for (int count = 0; count < 3; ++count)
+            tekil.accepted(shop.withdrawal(10'000));
+        shop.report({{"risk_reserved_funds", -15'000}});
+        QCOMPARE(shop.books.sql("select string_agg(coalesce(o.obstacle, 'none'), ' ' order by w.created_at) from "
+                                "tekil.withdrawal w left join tekil.send_obstacles(array(select withdrawal_id from "
+                                "tekil.withdrawal)) o on o.operation_id = w.withdrawal_id"),
+                 "none money_held money_held");
+    }
+
     void oneBatchCannotTakeTheSameSettledMoneyTwice()
     {
         Treasury tekil;
@@ -167,9 +234,7 @@ private Q_SLOTS:
         shop.report({{"payout", -9'700, 0, "po_550013"}});
         QCOMPARE(shop.withdraw(1, shop.wallet), "Failed");
 
-        const std::string id = std::to_string(shop.id);
-        const std::string dollars = "select amount_minor from tekil.settled_money(" + id
-                                    + ", 'USD', array[tekil.collection_account(" + id + ", 'USD')], true)";
+        const std::string dollars = "select tekil.withdrawal_limit(" + std::to_string(shop.id) + ", 'USD', true, 1)";
         shop.sell("b", 10'000, {}, "USD");
         QCOMPARE(shop.books.sql(dollars), "0");
         shop.report({{"charge", 400'000, 12'000, "pi_b", 0, "100.00,usd"}});
@@ -198,10 +263,9 @@ private Q_SLOTS:
         QCOMPARE(shop.withdraw(10'000), "Completed");
         db::Connection& owner = shop.books.owner;
         const auto rolledBack = must(db::Transaction::begin(owner));
-        must(owner.exec(
-            "create or replace function tekil.settled_money(merchant bigint, of_currency text, accounts bigint[], "
-            "operator_pays boolean) returns table (account_id bigint, amount_minor bigint, total_minor bigint) "
-            "language plpgsql as 'begin raise query_canceled; end'"));
+        must(owner.exec("create or replace function tekil.unsettled_minor(merchant bigint, of_currency text, "
+                        "operator_pays boolean) "
+                        "returns bigint language plpgsql as 'begin raise query_canceled; end'"));
         QVERIFY(owner.exec("select tekil.refresh_clearing_items(100)").ok());
         const auto left = must(owner.exec("select (select count(*) from tekil.clearing_change) || ' ' || subject from "
                                           "tekil.alarm_event where kind = 'unsettled_withdrawal'"));
