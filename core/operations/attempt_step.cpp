@@ -53,6 +53,8 @@ Result<void> AttemptStep::run(db::Connection& connection, Batch& batch)
         } else if (rows->text(row, Refusal) == "provider_changed") {
             operation->call.leastVersion = std::numeric_limits<std::int32_t>::max();
             notOpened(operation, Stage::Send);
+        } else if (rows->text(row, Refusal) == "event_waiting") {
+            notOpened(operation, Stage::Retry);
         } else {
             operation->outcome = Outcome::nothingSent(Outcome::Kind::Expired);
             notOpened(operation, Stage::Finish);

@@ -65,7 +65,8 @@ begin
 
     update tekil.stored_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
      where a.operation_id = any (payments || refunds || steps || withdrawals);
-    delete from tekil.provider_event e
+    -- An event keeps its hash until retention purges it, so that a redelivery is still a repeat.
+    update tekil.provider_event e set body = '{}', payment_method = null
      where e.ended_at is not null and e.provider_id in (select o.provider_id from tekil.operation o where o.operation_id = any (announced))
        and e.received_at >= (select min(o.created_at) from tekil.operation o where o.operation_id = any (announced))
        and lower(substring(e.body from '"operationId"\s*:\s*"([0-9A-Fa-f-]{36})"')) in (select unnest(operations)::text);

@@ -1,8 +1,9 @@
--- needs: holds/send_obstacle payments/utc_text operations/attempt_row operations/of_earlier_account operations/keep_prepared payments/charge_json operations/operation
+-- needs: holds/awaits_event holds/send_obstacle payments/utc_text operations/attempt_row operations/of_earlier_account operations/keep_prepared payments/charge_json operations/operation
 -- Commits, before its first byte, each request to a provider that is about to be sent, under the lease.
 -- remaining_us counts from now to send_before: the lease's end, the key window's or the send deadline's, less a margin.
 -- A row that does not come back has lost its lease or has ended; refusal says why one may not be sent any more.
--- Outgoing money that tekil.send_obstacle stops is refused as if its deadline had passed, and the engine then finishes it as expired.
+-- Outgoing money that tekil.send_obstacles stops is refused as if its deadline had passed, and the engine then finishes it as expired.
+-- Outgoing money that waits for an event (tekil.awaits_event) is refused as event_waiting, and the engine tries again.
 -- provider_versions are those of the settings that the engine would send with; an outdated one is refused as provider_changed.
 -- references_ are the provider's ids of prepared charges, which are committed here, before the charge is confirmed.
 -- Asked again after a lost answer, it tells the attempt that is already open under the same lease. That attempt may not be on
@@ -18,16 +19,26 @@ declare
     held tekil.attempt_row[];
     moment timestamptz;
     soonest timestamptz;
+    outgoing uuid[];
+    waiting uuid[];
+    stopped uuid[];
 begin
     select array_agg(row (l.operation_id, l.lease_epoch, l.request_body, l.invoice_id,
-               l.locked_until, l.provider_version, l.reference)::tekil.attempt_row), min(l.locked_until) into held, soonest
-      from (select r.operation_id, i.lease_epoch, i.request_body, r.invoice_id, r.locked_until,
+               l.locked_until, l.provider_version, l.reference)::tekil.attempt_row), min(l.locked_until),
+           array_agg(l.operation_id) filter (where l.kind in ('refund', 'withdrawal'))
+      into held, soonest, outgoing
+      from (select r.operation_id, r.kind, i.lease_epoch, i.request_body, r.invoice_id, r.locked_until,
                    i.provider_version, i.reference
               from unnest(operation_ids, lease_epochs, request_bodies, provider_versions, references_)
                    as i (operation_id, lease_epoch, request_body, provider_version, reference)
               join tekil.idempotency_record r on r.operation_id = i.operation_id and r.lease_epoch = i.lease_epoch
              where r.completed_at is null
              order by r.merchant_id, r.idempotency_key for no key update of r) l;
+    if outgoing is not null then
+        -- In this order, so that an event that is applied in between is seen by the second statement.
+        waiting := array(select o.id from unnest(outgoing) o (id) where tekil.awaits_event(o.id));
+        stopped := array(select o.operation_id from tekil.send_obstacles(outgoing) o);
+    end if;
     moment := clock_timestamp();
 
     if soonest < moment + lease * 0.5 then
@@ -45,13 +56,14 @@ begin
                nullif(h.request_body, tekil.charge_json(h.operation_id, h.invoice_id, o.amount_minor, o.currency, u.exponent)) as request_body,
                least(case when h.locked_until < moment + lease * 0.5 then moment + lease else h.locked_until end,
                      case when v.can_idempotent and a.first_at is not null then a.first_at + v.key_window end,
-                     case when a.is_earlier or h.provider_version <> v.version or a.first_at is null and o.kind in ('refund', 'withdrawal')
-                               and tekil.send_obstacle(o.kind, h.operation_id) is not null then moment end,
+                     case when a.is_earlier or h.provider_version <> v.version
+                               or a.first_at is null and h.operation_id = any (stopped || waiting) then moment end,
                      o.created_at + v.send_deadline) - margin as send_before,
                coalesce(a.last, 0) + 1 as attempt, a.any_open is true as already, v.version,
-               h.provider_version <> v.version as is_outdated
+               h.provider_version <> v.version as is_outdated,
+               a.first_at is null and h.operation_id = any (waiting) and h.operation_id <> all (stopped) as is_waiting
           from unnest(held) h
-          cross join lateral (select x.kind, x.provider_id, x.amount_minor, x.currency, x.created_at from tekil.operation x
+          cross join lateral (select x.provider_id, x.amount_minor, x.currency, x.created_at from tekil.operation x
                                where x.operation_id = h.operation_id limit 1) o
           join tekil.provider v on v.provider_id = o.provider_id
           join tekil.currency u on u.code = o.currency
@@ -69,7 +81,8 @@ begin
           from input i where i.send_before > moment and not i.already)
     select i.operation_id, x.attempt, tekil.utc_text(x.send_before),
            (extract(epoch from x.send_before - clock_timestamp()) * 1000000)::bigint,
-           case when x.attempt is not null then null when i.is_outdated then 'provider_changed' else 'send_deadline' end
+           case when x.attempt is not null then null when i.is_outdated then 'provider_changed'
+                when i.is_waiting then 'event_waiting' else 'send_deadline' end
       from input i
       left join lateral (
            select i.attempt, i.send_before where i.send_before > moment and not i.already
