@@ -67,12 +67,35 @@ std::string categoryOf(const JsonValue& transaction)
     return category;
 }
 
+// What a dispute's converted transaction is in the customer's currency. The largest withdrawal stands for the disputed
+// amount, and any other transaction counts in proportion. A return counts at most as much as was withdrawn.
+std::string disputedAmountCell(const JsonValue& transaction)
+{
+    const JsonValue& dispute = transaction.at("source");
+    std::int64_t largest = 0, withdrawn = 0;
+    for (const JsonValue& movement : dispute.at("balance_transactions").items) {
+        const std::int64_t debit = std::max<std::int64_t>(0, -wholeOf(movement, "amount").value_or(0));
+        largest = std::max(largest, debit);
+        withdrawn += debit;
+    }
+    std::string whole = amountCell(dispute, "amount");
+    const auto currency = Currency::fromCode(upperCaseCode(dispute.textOf("currency")));
+    const auto disputed = currency ? Money::fromDecimal(whole, *currency) : currency.error();
+    const std::int64_t moved = std::min(std::abs(wholeOf(transaction, "amount").value_or(0)), withdrawn);
+    std::int64_t product = 0;
+    if (!disputed || largest == 0 || __builtin_mul_overflow(disputed->minor(), 2 * moved, &product))
+        return whole;
+    return Money((product / largest + 1) / 2, *currency).decimal(); // rounded half up
+}
+
 // What a converted transaction is in the customer's currency. A partial capture has one for the captured part. If it
 // was made with an API version before 2025-03-31, it has one for the whole hold, and a reversal of the rest.
 std::string customerAmountCell(const JsonValue& transaction)
 {
     constexpr std::int64_t kRateScale = 10'000'000'000;
     const JsonValue& source = transaction.at("source");
+    if (source.textOf("object") == "dispute")
+        return disputedAmountCell(transaction);
     const auto rate = minorFromDecimal(transaction.textOf("exchange_rate"), 10);
     const auto held = wholeOf(source, "amount"), captured = wholeOf(source, "amount_captured");
     if (!held || !captured || *captured <= 0 || *captured >= *held)

@@ -46,14 +46,22 @@ as $$
            coalesce(m.currency, g.currency), g.reason, g.evidence_due_at, g.is_answered, g.url, g.reported_at, null::int
       from grouped g
      cross join lateral (
-           -- A movement in the balance's currency stands for the disputed amount, because conversions are not posted.
-           select array_agg(x.id) as ids, count(*) filter (where x.minor < 0) as withdrawals, min(x.currency) as currency,
-                  sum(case x.currency when g.currency then -x.minor else g.amount_minor end) filter (where x.minor < 0) as withdrawn,
-                  sum(case x.currency when g.currency then x.minor else g.amount_minor end) filter (where x.minor > 0) as returned,
-                  sum(x.fee) filter (where x.minor <= 0) as fee, sum(x.fee) filter (where x.minor > 0) as return_fee
-             from (select distinct on (v.id) v.id, v."amountMinor" as minor, v."feeMinor" as fee, v.currency
-                     from report r, jsonb_to_recordset(r.movements) v (id text, "amountMinor" bigint, "feeMinor" bigint, currency text)
-                    where r.source = g.source and r.reference is not distinct from g.reference order by v.id, v."feeMinor" desc) x) m
+           -- Among movements in the balance's currency, the largest withdrawal stands for the disputed amount, and the others count in
+           -- proportion. A small further debit is no second chargeback, and takes no more than is disputed.
+           select t.ids, t.withdrawals, t.currency, t.returned, t.fee, t.return_fee,
+                  case when t.is_converted and t.withdrawn is not null then least(t.withdrawn, g.amount_minor + coalesce(t.returned, 0))
+                       else t.withdrawn end as withdrawn
+             from (select array_agg(x.id) as ids, min(x.currency) as currency, bool_or(x.currency <> g.currency) as is_converted,
+                          count(*) filter (where x.minor < 0 and (x.currency = g.currency or -2 * x.minor >= x.largest)) as withdrawals,
+                          round(-sum(c.minor) filter (where x.minor < 0)) as withdrawn, round(sum(c.minor) filter (where x.minor > 0)) as returned,
+                          sum(x.fee) filter (where x.minor <= 0) as fee, sum(x.fee) filter (where x.minor > 0) as return_fee
+                     from (select v.*, max(-v.minor) filter (where v.minor < 0) over (partition by v.currency) as largest
+                             from (select distinct on (v.id) v.id, v."amountMinor" as minor, v."feeMinor" as fee, v.currency
+                                     from report r, jsonb_to_recordset(r.movements) v (id text, "amountMinor" bigint, "feeMinor" bigint, currency text)
+                                    where r.source = g.source and r.reference is not distinct from g.reference
+                                    order by v.id, v."feeMinor" desc) v) x
+                    cross join lateral (select case x.currency when g.currency then x.minor
+                                                    else coalesce(x.minor::numeric * g.amount_minor / x.largest, g.amount_minor) end) c (minor)) t) m
     union all
     select 'line', l.other_refs ->> 'dispute',
            array_remove(array[l.other_refs ->> 'dispute', l.other_refs ->> 'modification', l.provider_ref, l.original_ref, 'line ' || l.line_id], null),

@@ -1,4 +1,4 @@
--- needs: disputes/reported_disputes disputes/announce_dispute
+-- needs: disputes/reported_disputes disputes/announce_dispute disputes/new_dispute_id
 -- Makes a payment's dispute records equal to the evidence. A record keeps its id while its reference or a line stays, and is
 -- voided when its evidence is gone. The caller holds the payment.
 create or replace function tekil.record_disputes(paid tekil.payment, announces boolean) returns void
@@ -36,7 +36,7 @@ begin
     end loop;
     foreach after in array disputes loop
         select * into before from tekil.dispute d where d.dispute_id = after.dispute_id;
-        after.dispute_id := coalesce(after.dispute_id, gen_random_uuid());
+        after.dispute_id := coalesce(after.dispute_id, tekil.new_dispute_id(paid, after));
         after.opened_at := coalesce(before.opened_at, after.opened_at);
         after.closed_at := case after.status when 'open' then null when before.status then before.closed_at else clock_timestamp() end;
         continue when after is not distinct from before;

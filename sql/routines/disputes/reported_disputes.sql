@@ -1,4 +1,4 @@
--- needs: disputes/group_dispute_facts
+-- needs: disputes/converted_minor disputes/group_dispute_facts
 -- A payment's disputes as the evidence has them now, without their ids. Lines and the provider's movements outrank a bare
 -- status, and a win outranks a loss, because a lost dispute can still be won on appeal.
 create or replace function tekil.reported_disputes(paid tekil.payment, pending tekil.dispute_report default null,
@@ -14,12 +14,21 @@ begin
     for result in
     with fact as (
         -- The money is counted in the payment's currency if any source has that.
-        select f.*, first_value(f.currency) over best as counted_currency, first_value(f.amount_minor) over best as disputed_minor
+        select f.*, first_value(f.currency) over best as counted_currency, first_value(f.amount_minor) over best as disputed_minor,
+               array_agg(f.reference) over of_dispute as dispute_references, array_agg(f.line_id) over of_dispute as dispute_lines,
+               max(f.amount_minor) filter (where f.source = 'line' and not f.is_return)
+                   over (partition by f.dispute_no, f.currency) as largest_minor
           from unnest(tekil.group_dispute_facts(paid, pending, without_lines)) f where f.dispute_no is not null
-        window best as (partition by f.dispute_no
+        window of_dispute as (partition by f.dispute_no),
+               best as (partition by f.dispute_no
                         order by f.is_return, f.currency <> (paid).currency, f.source <> 'line', f.reference is null, f.source, f.amount_minor desc)),
-    counted as (select f.*, case f.currency when f.counted_currency then f.amount_minor else f.disputed_minor end as minor,
-                       f.source = 'line' as is_line, f.currency = f.counted_currency as is_counted from fact f),
+    counted as (
+        select f.*, f.source = 'line' as is_line, f.currency = f.counted_currency as is_counted,
+               case when f.currency = f.counted_currency then f.amount_minor
+                    when f.source <> 'line' then f.disputed_minor
+                    else tekil.converted_minor(paid, f.currency, f.amount_minor, f.disputed_minor, f.largest_minor,
+                                               f.dispute_references, f.dispute_lines) end as minor
+          from fact f),
     summed as (
         select f.dispute_no, min(f.counted_currency) as currency, min(f.disputed_minor) as amount_minor, bool_or(f.is_extra and not f.is_return) as is_extra,
                (array_agg(f.source order by array_position('{event,operator,line}', f.source)))[1] as source,
@@ -29,7 +38,9 @@ begin
                                  max(f.withdrawn_minor) filter (where f.has_movements and f.is_counted)),
                         case when max(f.withdrawn_minor) > 0 then min(f.disputed_minor) else 0 end) as withdrawn,
                greatest(sum(f.minor) filter (where f.is_return), max(f.returned_minor) filter (where f.is_counted), 0) as returned,
-               greatest(sum(f.withdrawals) filter (where f.is_line), max(f.withdrawals)) as withdrawals,
+               -- A small further debit in the balance's currency is no second chargeback.
+               greatest(sum(f.withdrawals) filter (where f.is_line and (f.fee_currency = f.counted_currency or 2 * f.minor >= f.disputed_minor)),
+                        max(f.withdrawals)) as withdrawals,
                array_remove(array_agg(f.status), null) as statuses,
                coalesce(greatest(sum(f.fee_minor) filter (where f.is_line), max(f.fee_minor) filter (where f.has_movements and not f.is_line)),
                         max(f.fee_minor), 0)

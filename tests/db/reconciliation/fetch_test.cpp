@@ -279,6 +279,21 @@ private Q_SLOTS:
         QCOMPARE(lines(), "sale 3000 USD 0, sale 5000 USD 0"s);
     }
 
+    void aConvertedDisputesTransactionsCountInProportion()
+    {
+        addProvider("stripe");
+        const std::string dispute
+            = R"({"id":"du_1","object":"dispute","amount":10000,"currency":"usd","status":"won",)"
+              R"("balance_transactions":[{"id":"txn_1","amount":-8000},{"id":"txn_2","amount":-100}]})";
+        m_transactions = {transaction("txn_1", "dispute", -8'000, 0, dispute)};
+        fetchNow();
+        m_transactions = {transaction("txn_2", "dispute", -100, 0, dispute)};
+        fetchNow();
+        m_transactions = {transaction("txn_3", "dispute_reversal", 8'200, 0, dispute)};
+        fetchNow();
+        QCOMPARE(lines(), "chargeback -10000 USD 0, chargeback -125 USD 0, chargeback_reversal 10125 USD 0"s);
+    }
+
     void aFetchFollowsADisputeWithoutEvents()
     {
         addProvider("stripe");
