@@ -1,4 +1,4 @@
--- needs: bookings/case_report bookings/refund_reference people/uuid_of
+-- needs: bookings/case_report bookings/refund_reference cost/marked_refunds people/uuid_of
 -- The refunds that a provider made without a request from Tekil. An event and a line are one refund if their references are
 -- equal; where one has no reference of its own, they are paired by amount. See tekil.case_movements.
 create or replace function tekil.panel_refund_movements(c tekil.reconciliation_case) returns setof tekil.movement
@@ -14,7 +14,7 @@ begin
                         where d.kind = 'duplicate_charge' and d.subject = c.subject
                           and d.truth in (r.reference, l.original_ref)) as returns_duplicate
           from tekil.case_report r left join tekil.settlement_line l on l.line_id = r.line_id
-         where r.case_id = c.case_id),
+         where r.case_id = c.case_id and (r.case_id, r.truth) not in (select * from tekil.marked_refunds(c.operation_id))),
     own as (select * from tekil.refund f where f.operation_id = c.operation_id and f.case_id is null and f.status <> 'Failed'),
     report as (
         select r.*, row_number() over (partition by r.amount_minor, r.line_id is null, r.reference is null order by r.truth) as place

@@ -1,4 +1,4 @@
--- needs: holds/review_holds cost/review_refunds_due bookings/case_movements
+-- needs: holds/review_holds cost/marked_refunds cost/review_refunds_due bookings/case_movements
 -- Sets the money at risk of open cases to their unbooked difference, and closes those that only repeat what is booked.
 create or replace function tekil.review_cases(case_ids bigint[]) returns void
     language plpgsql security definer
@@ -22,6 +22,10 @@ begin
               from (select distinct x.reference, x.amount_minor from tekil.case_report x
                      where x.case_id = c.case_id and x.currency = c.currency) r
              where exists (select from tekil.payment p where p.operation_id = c.operation_id and p.status = 'Completed');
+        end if;
+        if c.kind = 'unexpected_refund' and is_booked is null then -- it may only confirm refunds that operators have marked
+            select bool_and(m.truth is not null) into is_booked
+              from tekil.case_report r left join tekil.marked_refunds(c.operation_id) m using (case_id, truth) where r.case_id = c.case_id;
         end if;
         if is_booked then
             update tekil.reconciliation_case x set state = 'resolved', resolved_at = clock_timestamp() where x.case_id = c.case_id;
