@@ -14,6 +14,19 @@ constexpr int kAtATime = 128;
 // Events behind one merchant's locks must leave room in the lane for those of others, and for new deliveries.
 constexpr std::size_t kMostOfMerchant = 384, kMostInFlight = 1'280;
 
+namespace {
+
+// Whether an event under the id of a charge, a capture or a cancellation has a status that only a hold can have.
+bool reportsHold(const JsonValue& object, OperationKind kind)
+{
+    const std::string_view status = object.textOf("status");
+    if (kind == OperationKind::Capture || kind == OperationKind::Cancellation)
+        return status == "expired";
+    return kind == OperationKind::Charge && status == "authorized";
+}
+
+} // namespace
+
 EventWorker::EventWorker(jobs::ChoreLane& lane, Uuid instance, const std::optional<SecretsKey>& key)
     : ChoreTask("event poll", 1s, lane, std::bind_front(&EventWorker::applyWaiting, this)), m_lane(lane),
       m_instance(instance), m_key(key)
@@ -129,6 +142,8 @@ void EventWorker::plan(Event& event, const db::Rows& subject, int row) const
     }
     if (id == event.paymentId && outcome.code == "unreadable_answer" && providers::reportsMovement(event.body))
         return unmatched(false); // a refund, reported under its payment's id
+    if (object && outcome.code == "unreadable_answer" && reportsHold(*object, *kind))
+        return unmatched(false);
     if (outcome.code == "pending")
         query(sql::events::keepPending, db::Arguments()
                                             .set("id", id)
@@ -165,7 +180,8 @@ Result<void> EventWorker::applyUnmatched(db::Connection& connection, Event& even
     if (!rows || isDispute)
         return rows ? Result<void>() : rows.error();
     const auto outcome = rows->optionalText(0, 0);
-    spdlog::warn("event {} names no payment or refund of its provider: {}", event.id, outcome.value_or("ignored"));
+    if (outcome != "known")
+        spdlog::warn("event {} names no payment or refund of its provider: {}", event.id, outcome.value_or("ignored"));
     event.state = outcome ? "applied" : "ignored";
     event.outcome = outcome.value_or("no_such_operation");
     event.paymentId.reset();

@@ -4108,12 +4108,12 @@
         <translation>Ödemeyi sağlayıcıda kontrol edin. Vaka kapatılınca işyeri yeniden deneyebilir.</translation>
     </message>
     <message>
-        <source>Authorized after failure</source>
-        <translation>Başarısızken provizyon</translation>
+        <source>Unexpected authorization</source>
+        <translation>Beklenmeyen provizyon</translation>
     </message>
     <message>
-        <source>The provider holds money for a payment that failed in Tekil.</source>
-        <translation>Sağlayıcı, Tekil&apos;de başarısız olan bir ödeme için provizyon tutuyor.</translation>
+        <source>The provider holds money for a payment that failed, or that Tekil does not know.</source>
+        <translation>Sağlayıcı, başarısız olan veya Tekil&apos;in bilmediği bir ödeme için provizyon tutuyor.</translation>
     </message>
     <message>
         <source>Cancel the authorization at the provider, then close the case.</source>

@@ -1,6 +1,6 @@
--- needs: certification/is_certification clearing/lines/may_be_ours cases/open_subject_cases bookings/reported_money people/uuid_of operations/finish_operations
--- Applies a signed event whose operation id is none of Tekil's: a capture, a refund or a paid withdrawal opens a case, unless its
--- reference is known. Returns the case's kind, 'known', 'certification', or null for an event that moves no money.
+-- needs: certification/is_certification clearing/lines/may_be_ours cases/open_subject_cases bookings/reported_money people/uuid_of operations/finish_operations stages/apply_hold_event
+-- Applies a signed event that fits none of Tekil's operations: a capture, a hold, a refund or a paid withdrawal opens a case, unless
+-- Tekil knows it otherwise. Returns the case's kind, 'known', 'certification', or null for an event that moves no money.
 create or replace function tekil.apply_unmatched_event(event_id bigint, instance uuid) returns text
     language plpgsql
     set search_path = pg_catalog
@@ -13,7 +13,8 @@ declare
     id uuid := tekil.uuid_of(body ->> 'operationId');
     reference text := nullif(left(body ->> 'providerReference', 200), '');
     kind constant text := case status when 'captured' then 'unexpected_charge' when 'refunded' then 'unexpected_refund'
-                                      when 'paid' then 'unexpected_withdrawal' end;
+                                      when 'paid' then 'unexpected_withdrawal' when 'authorized' then 'late_authorization' end;
+    direction constant int := case when status in ('captured', 'authorized') then 1 else -1 end;
     money record;
     paid tekil.payment;
     refund tekil.refund;
@@ -21,6 +22,18 @@ declare
     truth text;
     judged tekil.report_row;
 begin
+    if tekil.apply_hold_event(event, instance) then
+        return 'known';
+    end if;
+    -- Some providers report an ordinary charge as authorized first. Only for a Failed one is the hold left over.
+    select * into paid from tekil.payment p where status = 'authorized' and p.operation_id = id and p.provider_id = event.provider_id;
+    if found then
+        perform tekil.open_cases('{late_authorization}', array[id], array[coalesce(reference, '')],
+                    array[jsonb_strip_nulls(jsonb_build_object('eventId', event_id, 'providerReference', reference,
+                                                               'answer', left(event.body, 2000)))], instance)
+          where paid.status = 'Failed';
+        return case paid.status when 'Failed' then kind end;
+    end if;
     select * into money from tekil.reported_money(event.body);
     select * into paid from tekil.payment p
      where p.operation_id in (id, tekil.uuid_of(body ->> 'originalOperationId')) and p.provider_id = event.provider_id
@@ -65,7 +78,7 @@ begin
         return 'known';
     end if;
     if paid.operation_id is null and (select v.expects_other_traffic from tekil.provider v where v.provider_id = event.provider_id)
-       and not tekil.may_be_ours(event.provider_id, money.amount_minor * case status when 'captured' then 1 else -1 end, money.currency,
+       and not tekil.may_be_ours(event.provider_id, money.amount_minor * direction, money.currency,
                                  event.received_at, coalesce(body ->> 'originalOperationId', id::text), body ->> 'merchantReference', reference) then
         return 'known'; -- its line is posted
     end if;
@@ -76,7 +89,7 @@ begin
         array[coalesce(paid.operation_id, id, md5(event.provider_id || ' ' || truth)::uuid)], null, array[truth],
         array[jsonb_strip_nulls(jsonb_build_object('eventId', event.event_id, 'providerId', event.provider_id,
             'providerReference', reference, 'operationReference', id, 'merchantReference', left(body ->> 'merchantReference', 200),
-            'amountMinor', money.amount_minor * case status when 'captured' then 1 else -1 end, 'atRiskMinor', money.amount_minor,
+            'amountMinor', money.amount_minor * direction, 'atRiskMinor', money.amount_minor,
             'currency', money.currency, 'answer', left(event.body, 2000)))], instance);
     return kind;
 end

@@ -38,6 +38,9 @@ begin
         -- Only the rest of a hold that was captured in part.
         when outcome = 'lapsed' and known.requested_minor <> 2 * known.expected_minor
              and (select m.amount_minor from tekil.reported_money(answer) m) = known.requested_minor - known.expected_minor then 'other_lapsed'
+        -- Under an Unknown capture, an expiry that names no other hold is this hold's.
+        when outcome = 'lapsed' and known.state = 'Capturing' and is_other is not true
+             and (select s.status from tekil.payment_step s where s.operation_id = known.step_id) = 'Unknown' then outcome
         when outcome = 'lapsed' then case when answer ~ '"status"\s*:\s*"canceled"' or reference = known.reference and staged.return_url is null
                                           then outcome else 'other_lapsed' end
         when outcome in ('not_found', 'awaiting', 'returned', 'refunded') then outcome

@@ -24,7 +24,7 @@ begin
                            array_fill('settlement'::text, array[times]), array_fill(null::int, array[times]),
                            array_fill(null::text, array[times]), instance, array_fill(false, array[times])) b
                  where b.result = 'done');
-        elsif times = 1 and (select p.stage from tekil.payment p where p.operation_id = payment_ids[1]) = 'AwaitingCustomer' then
+        elsif times = 1 and (select p.stage from tekil.payment p where p.operation_id = payment_ids[1]) in ('AwaitingCustomer', 'Authorized') then
             perform tekil.finish_operations(payment_ids, '{0}', '{null}', '{captured}', references_, '{settlement}', '{null}', '{null}',
                 instance, '{false}');
             return array(select p.operation_id from tekil.payment p where p.operation_id = payment_ids[1] and p.status = 'Completed');

@@ -113,17 +113,17 @@ as $$
           when s.is_voided and p.status <> 'Completed' then case p.status when 'Failed' then 'settled' else 'wait' end
           when p.status = 'Failed' then coalesce(replace(
                    (tekil.judge_line(p.operation_id, l, coalesce(l.provider_ref, k.own_key::text))).case_kind, 'duplicate_charge', 'late_capture'), 'settled')
-          -- A hold may have been captured at the provider, perhaps in part. An inquiry says so, if the provider has them.
+          -- A hold may have been captured at the provider, perhaps in part. An inquiry says so, if the provider has them. Otherwise the line does.
           when p.stage in ('Authorized', 'AwaitingCustomer') and c.tries < 8 and l.currency = p.currency and l.amount_minor <= p.amount_minor
-               and (select g.is_manual from tekil.staged_payment g where g.payment_id = p.operation_id) then 'ask'
+               and (select g.is_manual from tekil.staged_payment g where g.payment_id = p.operation_id)
+               and (select x.can_inquiry from tekil.provider x where x.provider_id = p.provider_id) then 'ask'
           when tekil.may_have_surcharge(p.stage, l.instalments, l.other_refs) and f.imported_at > clock_timestamp() - interval '3 days'
               then case when c.tries < 8 then 'ask' else 'wait' end
           when s.taken is not null then case when (l.currency, s.taken) is distinct from (p.currency, s.money) then 'amount_mismatch'
                                              when p.status = 'Completed' then 'settled' when 'Unknown' in (p.status, p.stage) then 'charged' else 'wait' end
           when m.line_id is not null then case coalesce(p.stage, p.status) when 'Completed' then case when s.is_other_sum then 'amount_mismatch' else 'settled' end when 'Unknown' then case when s.needs_held then 'wait' when s.is_other_sum then 'amount_mismatch' else 'charged' end
-                                                       when 'AwaitingCustomer' then case when s.needs_held or s.is_other_sum
-                                                           or (select g.is_manual from tekil.staged_payment g where g.payment_id = p.operation_id)
-                                                           then 'wait' else 'charged' end
+                                                       when 'AwaitingCustomer' then case when s.needs_held or s.is_other_sum then 'wait' else 'charged' end
+                                                       when 'Authorized' then case when s.needs_held or s.is_other_sum then 'wait' else 'charged' end
                                                        else 'wait' end
           when s.is_told_otherwise then 'settled'
           when s.is_wrong_part then 'amount_mismatch'
