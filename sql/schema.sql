@@ -856,12 +856,25 @@ CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON day_posting FO
 CREATE TABLE debt (
     account_id bigint NOT NULL,
     owed_minor bigint NOT NULL,
-    -- Set while the debt has no case, because the next sales are expected to repay it.
+    -- Its next review. Null once it has a case for the whole amount, which then follows each change.
     case_due_at timestamp with time zone,
+    -- At its last review, the unspent wallets of an own shop covered all of it.
+    is_covered boolean NOT NULL DEFAULT false,
     CONSTRAINT debt_pkey PRIMARY KEY (account_id),
     CONSTRAINT debt_account_id_fkey FOREIGN KEY (account_id) REFERENCES account(account_id),
     CONSTRAINT debt_owed_minor_check CHECK (owed_minor > 0)
 );
+
+-- The causes of each increase of a debt, until it is repaid or its write-off is reversed.
+CREATE TABLE debt_cause (
+    transaction_id uuid NOT NULL,
+    account_id bigint NOT NULL,
+    -- Minor units by the id of a payment, refund, withdrawal or payout. Negative for the reversal of a write-off.
+    amounts jsonb NOT NULL,
+    is_written_off boolean NOT NULL,
+    CONSTRAINT debt_cause_pkey PRIMARY KEY (transaction_id)
+);
+CREATE INDEX debt_cause_account ON debt_cause USING btree (account_id, is_written_off);
 
 CREATE TABLE debt_change (
     transaction_id uuid NOT NULL,
@@ -2494,6 +2507,7 @@ CREATE INDEX refund_merchant_status ON refund USING btree (merchant_id, status, 
 CREATE INDEX refund_open ON refund USING btree (created_at) WHERE status = ANY (ARRAY['Processing'::text, 'Unknown'::text]);
 CREATE INDEX refund_payment ON refund USING btree (operation_id, created_at);
 CREATE INDEX refund_reference ON refund USING btree (provider_reference) WHERE provider_reference IS NOT NULL;
+CREATE TRIGGER failed AFTER UPDATE OF status ON refund FOR EACH ROW WHEN (new.status = 'Failed'::text AND old.status <> 'Failed'::text) EXECUTE FUNCTION follow_failed_refund();
 CREATE TRIGGER metadata_added AFTER INSERT ON refund FOR EACH ROW WHEN (new.metadata IS NOT NULL) EXECUTE FUNCTION index_metadata('refund');
 CREATE TRIGGER metadata_changed AFTER UPDATE OF metadata, created_at ON refund FOR EACH ROW WHEN (COALESCE(old.metadata, new.metadata) IS NOT NULL) EXECUTE FUNCTION index_metadata('refund');
 CREATE UNIQUE INDEX refund_extra_charge ON refund USING btree (operation_id, charge_reference) WHERE charge_reference IS NOT NULL AND status <> 'Failed'::text AND reversed_at IS NULL;
@@ -3510,6 +3524,12 @@ CREATE TYPE customer_event AS (
     reference text,
     idempotency_key text,
     detail text
+);
+
+CREATE TYPE debt_movement AS (
+    account_id bigint,
+    cause uuid,
+    amount_minor bigint
 );
 
 CREATE TYPE dispute_fact AS (
