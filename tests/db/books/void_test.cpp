@@ -302,6 +302,23 @@ private Q_SLOTS:
         QCOMPARE(m_shop->sql(payouts) + m_shop->openCases(), ""s);
     }
 
+    void otherProvidersPayoutsDoNotRepeatThePlan()
+    {
+        m_shop->report(charge(300) + payout());
+        m_shop->load(ShopBooks::statementOf("97,00", "po_1000001"));
+        m_shop->report(ShopBooks::row(8, "payout", {}, -500, 0, "po_1000002"));
+        m_shop->load(ShopBooks::statementOf("5,00", "po_1000002"));
+        QCOMPARE(count("payout where next_at is null"), "2"s);
+        m_shop->useStripe();
+        const std::string file = m_shop->report(ShopBooks::row(2, "fee", {}, -100));
+
+        db::Connection session = connectTo(m_shop->database, "postgres");
+        must(session.exec("set track_functions = 'all'; begin"));
+        must(session.exec("select tekil.lock_for_void(f) from tekil.settlement_file f where file_id = " + file));
+        const auto calls = must(session.exec("select pg_stat_get_xact_function_calls('tekil.plan_void'::regproc)"));
+        QCOMPARE(calls.int64(0, 0), 2);
+    }
+
     void aHeldFileIsRejectedInstead()
     {
         QCOMPARE(voidFile(m_shop->load(ShopBooks::reportOf(charge(300)), {.channel = reconciliation::Channel::Hand})),

@@ -11,9 +11,10 @@ declare
     plan tekil.void_plan;
 begin
     perform from tekil.settlement_consequence c where c.file_id = file.file_id and c.state <> 'done' order by c.consequence_id for update;
-    perform from tekil.payout p where p.provider_id = file.provider_id or p.next_at is not null or p.payout_id = any ((tekil.plan_void(file)).reopened)
-      order by p.payout_id for no key update;
     plan := tekil.plan_void(file);
+    perform from tekil.payout p where p.provider_id = file.provider_id or p.next_at is not null or p.payout_id = any (plan.reopened)
+      order by p.payout_id for no key update;
+    plan := tekil.plan_void(file); -- a payout may have been matched before it was locked
     perform from tekil.clearing_payout c where c.payout_id = any (plan.reopened) order by c.payout_id for update;
     perform from tekil.payment p
       where p.operation_id in (select l.payment_id from tekil.settlement_line l join tekil.dispute d on d.operation_id = l.payment_id
