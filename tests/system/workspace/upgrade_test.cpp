@@ -1,10 +1,19 @@
 // A backup written by each release opens whole. tests/data/releases/README.md lists their content.
+#include "tests/support/cluster.h"
 #include "tests/support/engine_lab.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/webhook_receiver.h"
 
+#include <QDir>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <fstream>
+#include <sstream>
+
 using namespace tekil::test;
+using namespace Qt::Literals::StringLiterals;
 
 class UpgradeTest : public QObject {
     Q_OBJECT
@@ -37,7 +46,47 @@ class UpgradeTest : public QObject {
         QCOMPARE(replay.header("Idempotent-Replayed"), "true");
     }
 
+    static QJsonObject objectOf(const std::string& json)
+    {
+        return QJsonDocument::fromJson(QByteArray::fromStdString(json)).object();
+    }
+
+    // The function of a deleted routine stays in upgraded databases, because running calls may need it.
+    static QStringList differences(const QJsonObject& fresh, const QJsonObject& upgraded)
+    {
+        QStringList found;
+        for (const QString& name : fresh.keys())
+            if (fresh[name] != upgraded[name])
+                found << name + (upgraded.contains(name) ? u" differs"_s : u" is missing"_s);
+        for (const QString& name : upgraded.keys())
+            if (!fresh.contains(name) && !name.startsWith(u"function "))
+                found << name + u" is left over"_s;
+        return found;
+    }
+
 private Q_SLOTS:
+    // Routines create row types and triggers only if they are missing, so an edit of one would skip upgraded databases.
+    void anUpgradedSchemaEqualsANewOne()
+    {
+        std::ostringstream catalog;
+        catalog << std::ifstream(sourceDirectory() + "/tests/system/workspace/catalog.sql").rdbuf();
+        const QJsonObject fresh = objectOf(TestDatabase().sql(catalog.str()));
+        QVERIFY(fresh.contains(u"type tekil.finish_row"));
+        const QDir releases(QString::fromStdString(sourceDirectory() + "/tests/data/releases"));
+        const QStringList backups = releases.entryList({u"*.backup"_s});
+        QVERIFY(!backups.isEmpty());
+        EngineLab lab({.config = R"(roles = ["api"])"});
+        QStringList found;
+        for (const QString& backup : backups) {
+            restoreAndReplay(lab, backup.toStdString());
+            if (QTest::currentTestFailed())
+                return;
+            for (const QString& difference : differences(fresh, objectOf(lab.owner(catalog.str()))))
+                found << backup + u": "_s + difference;
+        }
+        QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
+    }
+
     void aSchema27BackupIsMigratedAndReplays()
     {
         EngineLab lab({.config = R"(roles = ["api", "recovery", "metrics"])"});
@@ -103,6 +152,26 @@ private Q_SLOTS:
                  R"("accountId":103,"amount":"5.00","currency":"TRY","provider":"bank","destination":{"token":"ba_1"},)"
                  R"("providerReference":"BNK-0000000003","createdAt":"2026-12-31T02:47:31.910195Z",)"
                  R"("completedAt":"2026-12-31T02:47:31.955701Z"})");
+        QCOMPARE(lab.tekild({"verify"}).exitCode, 0);
+    }
+
+    void aSchema128BackupReplaysItsRefundAndWalletByteForByte()
+    {
+        EngineLab lab({.config = R"(roles = ["api", "recovery"])"});
+        restoreAndReplay(lab, "schema128.backup");
+        if (QTest::currentTestFailed())
+            return;
+        const std::string payment = "01a2df46-06db-779d-823e-613ec8553cec";
+        const Reply refund = post(lab, "/payments/" + payment + "/refunds", "refund-1",
+                                  R"({"amount":"30.00","metadata":{"ticket":"T-1"}})");
+        QCOMPARE(refund.body, R"({"refundId":"01a2df46-08a9-74a3-a17b-7d9dd12436ff","operationId":")" + payment
+                                  + R"(","status":"Completed","amount":"30.00","currency":"TRY",)"
+                                    R"("providerReference":"BNK-0000000003","metadata":{"ticket":"T-1"},)"
+                                    R"("createdAt":"2027-01-04T05:57:18.648572Z",)"
+                                    R"("completedAt":"2027-01-04T05:57:18.669304Z"})");
+        QCOMPARE(post(lab, "/accounts", "wallet-1", R"({"currency":"TRY","customerId":"C-1"})").body,
+                 R"({"accountId":104,"currency":"TRY","available":"0.00","reserved":"0.00","owed":"0.00",)"
+                 R"("status":"open","customerId":"C-1","held":"0.00","withdrawable":"0.00"})");
         QCOMPARE(lab.tekild({"verify"}).exitCode, 0);
     }
 

@@ -30,4 +30,4 @@ begin
     end loop;
 end
 $$;
-revoke all on function tekil.withdrawal_clearing_items from public;
+revoke all on function tekil.withdrawal_clearing_items from public, tekil_engine; -- release 0.3.0 granted it
