@@ -3,6 +3,7 @@
 #include "core/base/money.h"
 #include "core/providers/iyzico/iyzico_flow.h"
 
+#include <map>
 #include <set>
 
 namespace tekil::fetch {
@@ -42,12 +43,12 @@ void noteIfUndecided(const Session& session, const JsonValue& row)
         session.noteUndecided(*id);
 }
 
-// A partial refund's row can have the refund in `price`, and the whole payment in `paidPrice`.
+// The row of a refund or a cancellation can have its item's part in `price`, and the whole payment in `paidPrice`.
 std::string_view grossOf(const JsonValue& row)
 {
     const auto price = minorFromDecimal(row.textOf("price"), kPriceDecimals);
     const auto paid = minorFromDecimal(row.textOf("paidPrice"), kPriceDecimals);
-    const bool isPart = row.textOf("transactionType") == "REFUND" && price && paid && *price > 0 && *price < *paid;
+    const bool isPart = row.textOf("transactionType") != "PAYMENT" && price && paid && *price > 0 && *price < *paid;
     return row.textOf(isPart ? "price" : "paidPrice");
 }
 
@@ -77,13 +78,49 @@ std::string reserveOf(const JsonValue& row)
     return left > kRounding ? decimalFromMinor(left, kPriceDecimals) : std::string();
 }
 
-std::string transactionRow(const JsonValue& row, const std::string& type)
+std::string transactionRow(const JsonValue& row, const std::string& type, std::string_view gross)
 {
     return csvRow({row.textOf("transactionDate"), type, row.textOf("paymentId"), row.textOf("paymentTxId"),
-                   row.textOf("conversationId"), grossOf(row), row.textOf("transactionCurrency"),
-                   row.textOf("iyzicoFee"), row.textOf("iyzicoCommission"), row.textOf("merchantPayoutAmount"),
-                   row.textOf("settlementCurrency"), row.textOf("installment"), row.textOf("authCode"), reserveOf(row),
+                   row.textOf("conversationId"), gross, row.textOf("transactionCurrency"), row.textOf("iyzicoFee"),
+                   row.textOf("iyzicoCommission"), row.textOf("merchantPayoutAmount"), row.textOf("settlementCurrency"),
+                   row.textOf("installment"), row.textOf("authCode"), reserveOf(row),
                    row.textOf("blockageResolvedDate")});
+}
+
+std::string itemOf(const JsonValue& row)
+{
+    return std::string(row.textOf("paymentId")).append("/").append(row.textOf("paymentTxId"));
+}
+
+// The rows of these pages that have moved money, each once. A cancellation returns what was paid for its item, with
+// the surcharge for instalments that its `price` may lack. It is possible only on the day of the sale, so the sale's
+// row is in the same list.
+std::vector<std::string> linesOf(const Session& session, const std::vector<JsonValue>& pages)
+{
+    std::map<std::string, std::string_view> paidForItem;
+    for (const JsonValue& page : pages)
+        for (const JsonValue& row : page.at("transactions").items)
+            if (const auto type = typeOf(row); type == "auth" || type == "postauth")
+                paidForItem.emplace(itemOf(row), grossOf(row));
+    std::vector<std::string> lines;
+    std::set<std::string> earlier; // a new transaction can push a row onto the next page
+    for (const JsonValue& page : pages) {
+        const auto before = std::ssize(lines);
+        for (const JsonValue& row : page.at("transactions").items) {
+            const auto type = typeOf(row);
+            if (!type) {
+                noteIfUndecided(session, row);
+                continue;
+            }
+            const bool cancelsItem = type == "cancel" && !row.textOf("paymentTxId").empty();
+            const auto paid = cancelsItem ? paidForItem.find(itemOf(row)) : paidForItem.end();
+            std::string line = transactionRow(row, *type, paid == paidForItem.end() ? grossOf(row) : paid->second);
+            if (!earlier.contains(line))
+                lines.push_back(std::move(line));
+        }
+        earlier.insert(lines.begin() + before, lines.end());
+    }
+    return lines;
 }
 
 // Like the SDK, it sends and signs an empty object.
@@ -103,9 +140,10 @@ Result<std::string> fetchIyzico(const Session& session, const Slice& slice)
     const auto resumed = minorFromDecimal(slice.page, 0);
     const std::int64_t first = resumed ? *resumed : 1;
     std::int64_t page = first, pages = first;
-    std::set<std::string> earlier; // a new transaction can push a row onto the next page
-    for (; page <= pages && page < first + kPagesPerStep && batch.rows.size() < kRowsPerStep; ++page) {
-        const auto body = session.get(pageRequest(date, page));
+    std::vector<JsonValue> bodies;
+    std::size_t rowCount = 0;
+    for (; page <= pages && page < first + kPagesPerStep && rowCount < kRowsPerStep; ++page) {
+        auto body = session.get(pageRequest(date, page));
         if (!body)
             return body.error();
         const JsonValue& rows = body->at("transactions");
@@ -114,14 +152,10 @@ Result<std::string> fetchIyzico(const Session& session, const Slice& slice)
             || (rows.isArray() ? !count && !rows.items.empty() : !count || *count > 1))
             return unexpectedResponse("the response is not a page of iyzico's transactions");
         pages = count ? *count : 0;
-        const auto before = std::ssize(batch.rows);
-        for (const JsonValue& row : rows.items)
-            if (const auto type = typeOf(row); !type)
-                noteIfUndecided(session, row);
-            else if (std::string line = transactionRow(row, *type); !earlier.contains(line))
-                batch.rows.push_back(std::move(line));
-        earlier.insert(batch.rows.begin() + before, batch.rows.end());
+        rowCount += rows.items.size();
+        bodies.push_back(*std::move(body));
     }
+    batch.rows = linesOf(session, bodies);
     if (const auto imported = session.import(batch); !imported)
         return imported.error();
     return page <= pages ? std::to_string(page) : std::string();

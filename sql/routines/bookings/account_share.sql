@@ -4,6 +4,7 @@
 -- The account loses what the provider did not charge, but never gains an excess. It pays for what the provider really refunded,
 -- and for the chargeback of a late charge that it was given.
 -- Of a payment from an account, only a decline has a clear owner. Earlier releases posted everything to suspense, which gets that back.
+-- Of a movement that suspense has shared, the account gets back only its own part.
 create or replace function tekil.account_share(paid tekil.payment, m tekil.movement, before_minor bigint, shared_minor bigint) returns bigint
     language plpgsql stable
     set search_path = pg_catalog
@@ -28,9 +29,10 @@ begin
                     when is_from_account then borne
                     else least(least(credited, charged + m.amount_minor) - least(credited, charged), borne) end;
     end if;
-    return case when credited > 0 and used_suspense is not true and m.movement ~ 'refund |^amount |^returned |chargebacks ' and not exists (
+    return case when credited > 0 and m.movement ~ 'refund |^amount |^returned |chargebacks ' and not exists (
                      select from tekil.refund f where f.operation_id = paid.operation_id and f.charge_reference is not null
-                        and strpos(m.movement, f.refund_id::text) > 0) then m.amount_minor else 0 end;
+                        and strpos(m.movement, f.refund_id::text) > 0)
+                then case when used_suspense then greatest(0, least(m.amount_minor, borne)) else m.amount_minor end else 0 end;
 end
 $$;
 revoke all on function tekil.account_share from public;

@@ -1,9 +1,10 @@
--- needs: bookings/account_share cost/payment_cost bookings/case_movements
+-- needs: bookings/left_minor bookings/account_share cost/payment_cost bookings/case_movements
 -- What booking a case posts: one transaction of two entries per movement. An account is an id, or the purpose of a system
 -- account, which may not exist yet. Suspense stands in for a closed account; an open one owes what it lacks.
 --   adjustment      clearing against suspense          reversal        collection to payer, as any refund
 --   chargeback      collection to clearing             refund_failure  the refund's entries, reversed
 -- A withdrawal's adjustment is between clearing and its own account, and so is a payment's as far as tekil.account_share says.
+-- That account gives up at most what is left of the payment, and suspense takes the rest.
 create or replace function tekil.booking_effect(c tekil.reconciliation_case)
     returns table (m tekil.movement, debit text, credit text)
     language plpgsql stable
@@ -19,6 +20,7 @@ declare
     share bigint;
     revised bigint := 0;
     shared bigint := 0;
+    remaining bigint := tekil.left_minor(owner);
 begin
     select * into paid from tekil.payment p where p.operation_id = c.operation_id and p.status = 'Completed';
     paid.charged_back_minor := 0; -- the provider has made this refund, whatever becomes of a dispute
@@ -42,6 +44,10 @@ begin
         whole := m.amount_minor;
         share := coalesce(share, (select tekil.account_share(owner, m, revised, shared) from tekil.account a
                                    where a.account_id = owner.collection_account_id and a.status = 'open'), 0);
+        if m.kind = 'adjustment' then
+            share := greatest(share, -remaining);
+        end if;
+        remaining := greatest(0, remaining + case when m.kind in ('reversal', 'refund_failure') then whole else share end);
         revised := revised + whole;
         shared := shared + share;
         if share <> 0 then

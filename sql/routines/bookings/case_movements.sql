@@ -1,6 +1,7 @@
--- needs: bookings/charge_movements bookings/refund_movements bookings/panel_refund_movements bookings/withdrawal_movement
+-- needs: cost/payment_cost bookings/charge_movements bookings/refund_movements bookings/panel_refund_movements bookings/withdrawal_movement
 -- What the ledger lacks of the provider's movements in a case: each movement's total, less what was booked under its key.
 -- An amount of zero is fully booked. No row: the case has no difference, or its payment must be resolved first.
+-- The lines of a canceled basket list whole items, but the provider returns only what refunds have left of the payment.
 create or replace function tekil.case_movements(c tekil.reconciliation_case) returns setof tekil.movement
     language plpgsql stable
     set search_path = pg_catalog
@@ -13,6 +14,8 @@ declare
     movements tekil.movement[];
     m tekil.movement;
     booked bigint;
+    cancellations bigint[] := '{}';
+    unrefunded bigint;
 begin
     select * into paid from tekil.payment p where p.operation_id = c.operation_id;
     if paid.status in ('Processing', 'Unknown') then
@@ -32,9 +35,16 @@ begin
     elsif paid.status is distinct from 'Failed' or exists (select from tekil.case_booking b where b.operation_id = c.operation_id)
           or not exists (select from tekil.case_report r where r.kind = 'late_capture' and r.subject = c.operation_id) then
         movements := array(select tekil.panel_refund_movements(c));
+        cancellations := array(
+            select x.line_id from unnest(movements) x join tekil.settlement_line l on l.line_id = x.line_id
+             where x.kind = 'reversal' and l.kind = 'void' and l.other_refs ? 'itemRemainder'
+               and paid.status = 'Completed' and x.currency = paid.currency);
+        unrefunded := (select k.charged_minor - k.refunded_minor from tekil.payment_cost(paid) k where cancellations <> '{}');
     end if;
-    for m in select distinct on (x.movement, x.currency) * from unnest(movements) x
-              where x.amount_minor is not null and x.currency is not null order by x.movement, x.currency, x.line_id
+    for m in select * from (select distinct on (x.movement, x.currency) * from unnest(movements) x
+                             where x.amount_minor is not null and x.currency is not null
+                             order by x.movement, x.currency, x.line_id) d
+              order by (d.line_id = any (cancellations)) is true, d.movement, d.currency
     loop
         -- Cases of different kinds may report one refund.
         if m.kind = 'reversal' then
@@ -52,6 +62,10 @@ begin
          where b.provider_id = c.provider_id and b.movement = m.movement and b.currency = m.currency;
         if booked is not null or m.amount_minor <> 0 then
             m.amount_minor := m.amount_minor - coalesce(booked, 0);
+            if m.line_id = any (cancellations) then
+                m.amount_minor := least(0, greatest(m.amount_minor, -unrefunded));
+            end if;
+            unrefunded := unrefunded + case m.kind when 'reversal' then m.amount_minor else 0 end;
             return next m;
         end if;
     end loop;

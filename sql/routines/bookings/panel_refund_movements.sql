@@ -1,4 +1,4 @@
--- needs: bookings/case_report bookings/refund_reference cost/marked_refunds people/uuid_of
+-- needs: bookings/case_report bookings/refund_reference cost/marked_refunds people/uuid_of settlement/items/item_carry
 -- The refunds that a provider made without a request from Tekil. An event and a line are one refund if their references are
 -- equal; where one has no reference of its own, they are paired by amount. See tekil.case_movements.
 create or replace function tekil.panel_refund_movements(c tekil.reconciliation_case) returns setof tekil.movement
@@ -9,6 +9,8 @@ begin
     return query
     with fact as (
         select r.truth, r.facts, r.amount_minor, r.currency, r.line_id, tekil.uuid_of(r.facts ->> 'operationReference') as refund_id,
+               case when l.other_refs ? 'itemRemainder' then tekil.item_carry(l) else 0 end as carry_minor,
+               l.kind = 'void' and l.other_refs ? 'itemRemainder' as cancels_item,
                case when l.line_id is null then r.reference else tekil.refund_reference(l) end as reference,
                exists (select from tekil.reconciliation_case_fact d
                         where d.kind = 'duplicate_charge' and d.subject = c.subject
@@ -40,6 +42,8 @@ begin
                                  select from tekil.settlement_line l where l.payment_id = c.operation_id and l.refund_id = b.refund_id))))
            -- The whole case waits while one of Tekil's open refunds may turn out to be in it,
            and not exists (select from own f join fact o using (amount_minor) where f.status <> 'Completed')
+           -- or may change what a cancellation returns,
+           and not exists (select from own f, fact o where o.cancels_item and f.status <> 'Completed')
            -- or a larger one that no report lists, if iyzico may have left out its surcharge,
            and not exists (select from own f, fact o join tekil.settlement_line l on l.line_id = o.line_id
                             where l.instalments > 1 and l.other_refs ? 'itemRemainder' and f.amount_minor > o.amount_minor
@@ -53,7 +57,7 @@ begin
                     where f.kind = 'unexpected_refund' and f.truth = r.reference and o.provider_id = c.provider_id
                       and o.state = 'open' and o.operation_id is not null)))
     select r.movement || coalesce(' of ' || c.operation_id, ''), case when r.returns_duplicate then 'adjustment' else 'reversal' end,
-           -r.amount_minor, r.currency, r.refund_id, r.reference, r.line_id
+           r.carry_minor - r.amount_minor, r.currency, r.refund_id, r.reference, r.line_id
       from refund r
     union all
     -- It was booked to suspense before its payment was known.

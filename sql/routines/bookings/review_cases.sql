@@ -1,4 +1,4 @@
--- needs: holds/review_holds cost/marked_refunds cost/review_refunds_due bookings/case_movements
+-- needs: holds/review_holds cost/marked_refunds cost/review_refunds_due bookings/case_movements bookings/left_minor
 -- Sets the money at risk of open cases to their unbooked difference, and closes those that only repeat what is booked.
 create or replace function tekil.review_cases(case_ids bigint[]) returns void
     language plpgsql security definer
@@ -18,10 +18,12 @@ begin
                bool_and(m.amount_minor = 0)
           into at_risk, is_booked from tekil.case_movements(c) m;
         if at_risk is null and c.kind = 'unexpected_refund' then -- it cannot be booked yet
-            select sum(r.amount_minor) into at_risk
-              from (select distinct x.reference, x.amount_minor from tekil.case_report x
-                     where x.case_id = c.case_id and x.currency = c.currency) r
-             where exists (select from tekil.payment p where p.operation_id = c.operation_id and p.status = 'Completed');
+            select least(r.amount_minor, tekil.left_minor(p)) into at_risk
+              from tekil.payment p,
+                   (select sum(d.amount_minor) as amount_minor
+                      from (select distinct x.reference, x.amount_minor, case x.facts ->> 'kind' when 'void' then x.line_id end
+                              from tekil.case_report x where x.case_id = c.case_id and x.currency = c.currency) d) r
+             where p.operation_id = c.operation_id and p.status = 'Completed' and r.amount_minor is not null;
         end if;
         if c.kind = 'unexpected_refund' and is_booked is null then -- it may only confirm refunds that operators have marked
             select bool_and(m.truth is not null) into is_booked

@@ -1,6 +1,7 @@
 -- needs: settlement/withdrawals/withdrawal_line
 -- Everything that says the provider has this operation, or a step's payment: its own reports, and settlement lines, including those of
--- files that await approval. A JSON array of at most 20 lines plus the reports; null if there is none. A voided sale is none.
+-- files that await approval. A JSON array of at most 20 lines plus the reports; null if there is none. A voided sale is none,
+-- nor is a refund's line that has a reversal.
 create or replace function tekil.provider_evidence(id uuid) returns jsonb
     language plpgsql stable -- keeps its plan between calls, which bulk requests make by the thousand
     set search_path = pg_catalog
@@ -24,7 +25,11 @@ begin
                 and case when not exists (select from tekil.refund r where r.refund_id = id) then l.kind = 'sale' and not exists (
                              select from tekil.settlement_line v join tekil.settlement_file h on h.file_id = v.file_id
                               where v.payment_id = l.payment_id and v.kind = 'void' and (h.consequences <> 'held' or h.file_id = l.file_id))
-                         else l.refund_id = id and l.kind in ('refund', 'void') end
+                         else l.refund_id = id and l.kind in ('refund', 'void') and not exists (
+                             select from tekil.settlement_line v join tekil.settlement_file h on h.file_id = v.file_id
+                              where v.payment_id = l.payment_id and v.kind = 'refund_reversal' and v.amount_minor = -l.amount_minor
+                                and coalesce(v.refund_id = id, v.event_at >= l.event_at)
+                                and (h.consequences <> 'held' or h.file_id = l.file_id)) end
               order by l.line_id limit 20)
             union all
             (select l.line_id, jsonb_build_object('fileId', f.file_id, 'file', f.name, 'physicalLine', x.physical_line,

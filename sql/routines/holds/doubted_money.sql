@@ -1,6 +1,6 @@
--- needs: bookings/booking_effect disputes/contradicted_disputes
+-- needs: bookings/left_minor bookings/booking_effect disputes/contradicted_disputes
 -- What an open case puts in doubt: the debits that booking it would post to customers' and merchants' accounts.
--- A refund or a chargeback that cannot be booked yet counts with its reported amount.
+-- A refund or a chargeback that cannot be booked yet counts with its reported amount; a refund, up to what is left of the payment.
 create or replace function tekil.doubted_money(c tekil.reconciliation_case) returns table (account_id bigint, amount_minor bigint)
     language plpgsql stable
     set jit = off
@@ -17,8 +17,9 @@ begin
         select p.collection_account_id, least(greatest(p.amount_minor, p.captured_minor), case c.kind
                    when 'dispute_contradicted' then (select coalesce(sum(d.doubted_minor), 0) from tekil.contradicted_disputes(c) d)
                    when 'chargeback' then c.at_risk_minor
-                   else (select coalesce(sum(r.amount_minor), 0) from (
-                            select distinct x.reference, x.amount_minor from tekil.case_report x where x.case_id = c.case_id and not x.facts ? 'cancels'
+                   else (select least(coalesce(sum(r.amount_minor), 0), tekil.left_minor(p)) from (
+                            select distinct x.reference, x.amount_minor, case x.facts ->> 'kind' when 'void' then x.line_id end
+                              from tekil.case_report x where x.case_id = c.case_id and not x.facts ? 'cancels'
                                and not exists (select from tekil.case_report o where o.case_id = c.case_id and o.facts ->> 'cancels' = x.truth)) r) end)
           from tekil.payment p
          where p.operation_id = c.operation_id and (p.status <> 'Failed' or tekil.credited_minor(p) > 0)

@@ -514,6 +514,24 @@ private Q_SLOTS:
                  "2 21"s);
     }
 
+    // Each row has the whole payment in paidPrice. The second item was paid with a surcharge, and the third one's sale
+    // is not in the list.
+    void anIyzicoCancellationCountsByItsItems()
+    {
+        addProvider("iyzico");
+        const auto row = [](const std::string& type, const std::string& item, const std::string& amounts) {
+            return R"({"transactionDate":"2026-03-05 10:00:00","transactionCurrency":"TRY","paymentId":7,)"
+                   R"("transactionType":)"
+                   + quoteJson(type) + R"(,"paymentTxId":)" + item + "," + amounts + "}";
+        };
+        m_pages = {
+            row("CANCEL", "1", R"("price":30,"paidPrice":207)"), row("CANCEL", "2", R"("price":70,"paidPrice":207)"),
+            row("CANCEL", "3", R"("price":100,"paidPrice":207)"), row("PAYMENT", "1", R"("price":30,"paidPrice":30)"),
+            row("PAYMENT", "2", R"("price":70,"paidPrice":77)")};
+        fetchNow();
+        QCOMPARE(lines(), "sale 3000 TRY, sale 7700 TRY, void -10000 TRY, void -7700 TRY, void -3000 TRY"s);
+    }
+
     void aSecondEqualIyzicoRefundIsAnotherLine()
     {
         addProvider("iyzico");

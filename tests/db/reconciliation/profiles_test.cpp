@@ -329,6 +329,7 @@ void ProfilesTest::theLineOfItsOwnChargeEndsARefund()
     if (!isPaymentsKnown)
         m_books->sql("update tekil.payment set provider_reference = null");
     const Uuid refund = Uuid::next();
+    m_books->sql("update tekil.provider set can_inquiry = false"); // otherwise no line ends a pending refund
     m_books->refundWhole(refund, 10'000, {.proof = "unknown", .reference = "RF-1", .code = "pending"});
     std::string file = "İşlem Tarihi;İşlem Tipi;Sipariş Numarası;İşlem Kodu;Tutar\n";
     for (const QString& charge : charges)

@@ -1,4 +1,4 @@
--- needs: recovery/ask_for_aliases settlement/files/settlement_count settlement/matching/pair_refunds settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/judge_lines settlement/consequences/judge_absences settlement/consequences/complete_charged settlement/consequences/lock_for_ends settlement/consequences/end_by_evidence settlement/payouts/take_back_deposits settlement/consequences/end_consequences settlement/matching/propose_payments cases/open_subject_cases cases/close_given_back disputes/follow_disputes settlement/withdrawals/apply_withdrawal_line
+-- needs: settlement/consequences/close_offset_cases recovery/ask_for_aliases settlement/files/settlement_count settlement/matching/pair_refunds settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/judge_lines settlement/consequences/judge_absences settlement/consequences/complete_charged settlement/consequences/lock_for_ends settlement/consequences/end_by_evidence settlement/payouts/take_back_deposits settlement/consequences/end_consequences settlement/matching/propose_payments cases/open_subject_cases cases/close_given_back disputes/follow_disputes settlement/withdrawals/apply_withdrawal_line
 -- Applies what follows from settlement files: one batch of what is due, of one file or of all, in one transaction. Each is
 -- judged from its payment as it now is, and its own row says that it is done, so it happens once, whoever does it and
 -- however often it is begun. Returns what it came to, in numbers.
@@ -123,6 +123,9 @@ begin
                     array(select t.payment_id from unnest(told) t where t.line_id is null and t.verdict in ('missing_charge', 'wait')));
     end if;
     perform tekil.end_consequences(told, instance);
+    perform tekil.close_offset_cases(array_agg(t.payment_id))
+       from unnest(told) t where t.verdict = 'settled' and t.facts ->> 'kind' in ('refund', 'refund_reversal')
+     having count(*) > 0;
     return next row ('looked', '', cardinality(taken))::tekil.settlement_count;
     return query select 'consequence', t.verdict, count(distinct coalesce(t.refund_id, t.subject)) from unnest(told) t group by t.verdict;
 end

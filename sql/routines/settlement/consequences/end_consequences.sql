@@ -1,6 +1,6 @@
 -- needs: cases/close_unconfirmed_lines stages/prompt_inquiry settlement/consequences/settlement_verdict settlement/matching/reverse_matches
 -- Writes what a batch of consequences came to. What must wait is looked at again after a pause that grows with each look; the
--- payment that a provider has to be asked for is due at once.
+-- operation that a provider has to be asked for is due at once.
 create or replace function tekil.end_consequences(told tekil.settlement_verdict[], instance uuid) returns void
     language plpgsql
     set search_path = pg_catalog
@@ -20,7 +20,8 @@ begin
     perform tekil.reverse_matches(
         array(select t.line_id from unnest(told) t where t.verdict in ('late_capture', 'refund_contradicted')
                  or t.verdict = 'settled' and t.refund_id is null -- a sale that the provider has voided
-                    and (select p.status from tekil.payment p where p.operation_id = t.payment_id) = 'Failed'),
+                    and (select p.status from tekil.payment p where p.operation_id = t.payment_id) = 'Failed'
+                 or t.line_id is not null and (select r.status from tekil.refund r where r.refund_id = t.refund_id) = 'Failed'),
         'engine ' || instance, 'its payment or refund has failed');
     perform tekil.reverse_matches(
         array(select t.line_id from unnest(told) t where t.verdict = 'amount_mismatch'),
@@ -31,7 +32,7 @@ begin
         and (select min(x.case_id) from tekil.reconciliation_case_fact x where x.kind = 'unconfirmed_line' and x.subject = t.payment_id) is not null
      having count(*) > 0;
     update tekil.idempotency_record r set locked_until = moment
-     where r.operation_id in (select t.payment_id from unnest(told) t where t.verdict = 'ask')
+     where r.operation_id in (select coalesce(t.refund_id, t.payment_id) from unnest(told) t where t.verdict = 'ask')
        and r.status = 'Unknown' and r.lease_holder is null and r.locked_until > moment;
     perform tekil.prompt_inquiry(a.payment_id) from (select distinct t.payment_id from unnest(told) t where t.verdict = 'ask' order by 1) a;
 end

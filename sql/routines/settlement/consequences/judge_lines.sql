@@ -1,4 +1,4 @@
--- needs: certification/is_certification settlement/consequences/page_verdict settlement/items/item_lines settlement/items/may_have_surcharge settlement/items/may_be_refund_part clearing/lines/may_be_ours reports/judge_line people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
+-- needs: settlement/consequences/refund_verdict settlement/consequences/line_proves_refund certification/is_certification settlement/consequences/page_verdict settlement/items/item_lines settlement/items/may_have_surcharge settlement/items/may_be_refund_part clearing/lines/may_be_ours reports/judge_line people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
 -- What follows from lines of settlement files, from rows alone: shown by a preview, and done by tekil.apply_consequences.
 -- A truth is what tells one fact of a case from another; the provider's reference, as where an engine finds the same.
 create or replace function tekil.judge_lines(consequence_ids bigint[]) returns setof tekil.settlement_verdict
@@ -15,6 +15,7 @@ as $$
                 when v.verdict = 'unconfirmed_line' then 'line ' || l.line_id
                 when l.withdrawal_id is not null or v.verdict = 'unexpected_withdrawal' then 'line ' || k.own_key
                 when l.refund_id is not null then 'refund ' || l.refund_id || ' ' || coalesce(l.provider_ref, k.own_key::text)
+                    || case l.kind when 'refund_reversal' then ' reversed' else '' end
                 -- Several refunds of one payment may all carry the charge's reference.
                 when v.verdict in ('unexpected_refund', 'refund_contradicted') then coalesce(tekil.refund_reference(l), k.own_key::text)
                 when v.verdict = 'chargeback_reversed' then k.own_key::text
@@ -40,6 +41,8 @@ as $$
                                      else md5(l.line_key || ' ' || l.occurrence)::uuid end as own_key) k
       cross join lateral (select
           coalesce(p.captured_minor, p.amount_minor) as money,
+          case when l.kind in ('refund', 'refund_reversal') and l.payment_id is not null and r.status is distinct from 'Completed'
+               then tekil.refund_verdict(l, c.tries) end as refund_verdict,
           (select min(o.part) from tekil.settlement_match o where o.leg_id = coalesce(l.refund_id, l.payment_id)) is not null
               as is_taken,
           l.provider_ref <> p.provider_reference as is_other,
@@ -87,6 +90,7 @@ as $$
               select case when count(*) > 0 and count(*) filter (where d.taken_back_by is null) <= 1 then 'settled' else 'unexpected_refund' end
                 from tekil.reversed_deposits(l) d)
           when l.kind = 'void' and l.refund_id is null and coalesce(p.status, 'Failed') = 'Failed' then 'settled'
+          when s.refund_verdict is not null then s.refund_verdict
           when l.kind = 'refund_reversal' then case when p.operation_id is null then 'settled' else 'refund_contradicted' end
           when l.kind in ('refund', 'void') then case
               when m.line_id is null and tekil.may_be_refund_part(l) then 'wait'
@@ -102,7 +106,8 @@ as $$
               when m.line_id is null and s.is_taken then 'refund_contradicted'
               when m.rule is distinct from 'R8' and (r.currency, -r.amount_minor) <> (l.currency, l.amount_minor) then 'refund_mismatch'
               when r.status = 'Completed' and m.line_id is not null then 'settled'
-              when r.status = 'Unknown' and m.line_id is not null and s.needs_held is not true then 'refunded'
+              when r.status = 'Unknown' and m.line_id is not null and s.needs_held is not true then
+                  case when tekil.line_proves_refund(l) then 'refunded' when c.tries < 3 then 'ask' else 'wait' end
               -- Known by another reference: it is not the one that we asked for.
               when r.status = 'Completed' and c.tries > 0 then 'unexpected_refund'
               else 'wait' end
