@@ -102,7 +102,7 @@ void SendStep::sendWith(const OperationPtr& operation, const Sender& sender)
         return notReached(operation, "the provider's adapter cannot build its request");
     if (call.body.empty())
         call.body = *std::move(body);
-    sender.acquire([this, operation](Result<std::unique_ptr<providers::Slot>> slot) {
+    sender.acquire(operation->id, [this, operation](Result<std::unique_ptr<providers::Slot>> slot) {
         if (slot) {
             operation->call.slot = *std::move(slot);
             m_flow.advance(operation, Stage::OpenAttempt);

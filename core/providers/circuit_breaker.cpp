@@ -65,55 +65,80 @@ CircuitBreaker::Bucket& CircuitBreaker::bucket(Time now)
     return found;
 }
 
+bool CircuitBreaker::isFirstFailureOf(Uuid operation)
+{
+    constexpr std::size_t kRemembered = 256;
+    if (std::ranges::find(m_failedOperations, operation) != m_failedOperations.end())
+        return false;
+    if (m_failedOperations.size() == kRemembered)
+        m_failedOperations.pop_front();
+    m_failedOperations.push_back(operation);
+    return true;
+}
+
 bool CircuitBreaker::isBad(Time now) const
 {
     const std::int64_t slice = sliceOf(now, m_rules, kBuckets);
-    std::int64_t calls = 0, unreached = 0;
+    std::int64_t calls = 0, failures = 0;
     for (const Bucket& each : m_buckets)
         if (each.slice > slice - kBuckets && each.slice <= slice) {
             calls += each.calls;
-            unreached += each.unreached;
+            failures += each.failures;
         }
-    return calls >= m_rules.minCalls && unreached * 100 >= calls * m_rules.percent;
+    if (calls < m_rules.minCalls)
+        return m_failuresInARow >= m_rules.failuresInARow;
+    return failures * 100 >= calls * m_rules.percent;
 }
 
-void CircuitBreaker::open(Time now, std::chrono::milliseconds openFor, BreakerCause cause)
+void CircuitBreaker::open(Time now, BreakerCause cause)
 {
     m_cause = cause;
-    m_openFor = std::min(openFor, m_rules.longestOpen);
+    m_openFor = std::min(m_openFor > 0ms ? m_openFor * 2 : m_rules.openFor, m_rules.longestOpen);
     m_openUntil = now + m_openFor;
     m_probeBegan.reset();
 }
 
-void CircuitBreaker::answered(Time now)
+void CircuitBreaker::answered(Time now, const CallPurpose& purpose)
 {
-    ++bucket(now).calls;
-    // An answer to what was sent before it opened proves little; one to a probe, that calls are answered again.
-    if (state(now) != BreakerState::HalfOpen)
+    const bool showsRecovery = !purpose.isInquiry || !m_areRequestsFailing;
+    if (showsRecovery)
+        ++bucket(now).calls;
+    if (state(now) == BreakerState::Open) // the call was sent before it opened, and proves little
         return;
-    m_openUntil.reset();
-    m_probeBegan.reset();
-    m_buckets.fill({});
+    if (showsRecovery) {
+        m_failuresInARow = 0;
+        m_areRequestsFailing = false;
+        m_openFor = 0ms;
+    }
+    if (state(now) == BreakerState::HalfOpen) {
+        m_openUntil.reset();
+        m_probeBegan.reset();
+        m_buckets.fill({});
+    }
 }
 
 void CircuitBreaker::trip(Time now, BreakerCause cause, std::optional<std::chrono::seconds> retryAfter)
 {
     const Time pausedUntil = m_openUntil.value_or(now);
     if (state(now) != BreakerState::Open)
-        open(now, m_openUntil ? m_openFor * 2 : m_rules.openFor, cause);
+        open(now, cause);
     if (retryAfter)
         m_openUntil = std::max<Time>(pausedUntil, now + std::max(*retryAfter, 1s));
 }
 
-void CircuitBreaker::unreached(Time now, BreakerCause cause)
+void CircuitBreaker::failed(Time now, const CallPurpose& purpose, CallFailure failure)
 {
-    Bucket& present = bucket(now);
-    ++present.calls;
-    ++present.unreached;
-    if (state(now) == BreakerState::HalfOpen && m_probeBegan)
-        open(now, m_openFor * 2, cause);
-    else if (!m_openUntil && isBad(now))
-        open(now, m_rules.openFor, cause);
+    if (!purpose.operation || isFirstFailureOf(*purpose.operation)) {
+        Bucket& present = bucket(now);
+        ++present.calls;
+        ++present.failures;
+        m_failuresInARow += purpose.operation ? 1 : 0;
+    }
+    if (failure == CallFailure::ServerError && !purpose.isInquiry)
+        m_areRequestsFailing = true;
+    const bool isProbe = state(now) == BreakerState::HalfOpen && m_probeBegan;
+    if (isProbe || (!m_openUntil && isBad(now)))
+        open(now, failure == CallFailure::Forbidden ? BreakerCause::Unauthorized : BreakerCause::Unreachable);
 }
 
 } // namespace tekil::providers

@@ -94,7 +94,7 @@ struct ChargeOutcome {
     std::optional<std::int32_t> httpStatus = {};
     std::optional<std::string> answer = {};    // the body as it came
     std::chrono::nanoseconds sentAt{};    // bootTime() when its first byte had been written; zero: none was
-    bool unreached = false;               // no connection, or no answer in it: what a circuit breaker counts
+    bool unreached = false;               // no connection, or no answer in it
     std::optional<std::chrono::seconds> retryAfter = {}; // from the response's Retry-After header
     std::optional<BreakerCause> backoff = {}; // the response rejects the caller, not just this operation
     std::vector<std::string> aliases = {}; // the provider's ids of the charge besides `reference`

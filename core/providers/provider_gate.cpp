@@ -63,7 +63,8 @@ BreakerCause ProviderGate::cause() const
     return m_breaker.cause();
 }
 
-bool ProviderGate::ended(const ChargeOutcome& outcome, std::chrono::nanoseconds took, std::string_view endpoint)
+bool ProviderGate::ended(const CallPurpose& purpose, const ChargeOutcome& outcome, std::chrono::nanoseconds took,
+                         std::string_view endpoint)
 {
     const std::lock_guard lock(m_mutex);
     m_usual = m_measured ? m_usual + (took - m_usual) / kSmoothing : took;
@@ -73,7 +74,7 @@ bool ProviderGate::ended(const ChargeOutcome& outcome, std::chrono::nanoseconds 
     if (!endpoint.empty() && outcome.backoff == BreakerCause::RateLimited) {
         m_throttled.try_emplace(std::string(endpoint), m_rules)
             .first->second.trip(now, BreakerCause::RateLimited, outcome.retryAfter);
-        m_breaker.answered(now);
+        m_breaker.answered(now, purpose);
         return false;
     }
     if (const auto throttled = m_throttled.find(endpoint); throttled != m_throttled.end())
@@ -81,11 +82,13 @@ bool ProviderGate::ended(const ChargeOutcome& outcome, std::chrono::nanoseconds 
     if (const auto cause = backoffCause(outcome))
         m_breaker.trip(now, *cause, outcome.retryAfter);
     else if (outcome.httpStatus == 403 && outcome.proof != Proof::Refused) // may concern one payment, so it only counts
-        m_breaker.unreached(now, BreakerCause::Unauthorized);
+        m_breaker.failed(now, {}, CallFailure::Forbidden);
     else if (outcome.unreached)
-        m_breaker.unreached(now);
+        m_breaker.failed(now, purpose, CallFailure::NoResponse);
+    else if (outcome.httpStatus >= 500)
+        m_breaker.failed(now, purpose, CallFailure::ServerError);
     else
-        m_breaker.answered(now);
+        m_breaker.answered(now, purpose);
     return !wasOpen && m_breaker.state(now) == BreakerState::Open;
 }
 
@@ -99,10 +102,13 @@ std::map<std::string, std::chrono::nanoseconds, std::less<>> ProviderGate::pause
     return paused;
 }
 
-void ProviderGate::unreached()
+bool ProviderGate::unreached(Uuid operation)
 {
     const std::lock_guard lock(m_mutex);
-    m_breaker.unreached(bootTime());
+    const auto now = bootTime();
+    const bool wasOpen = m_breaker.state(now) == BreakerState::Open;
+    m_breaker.failed(now, {.operation = operation}, CallFailure::NoResponse);
+    return !wasOpen && m_breaker.state(now) == BreakerState::Open;
 }
 
 std::chrono::milliseconds ProviderGate::usual() const

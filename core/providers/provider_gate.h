@@ -31,10 +31,12 @@ public:
 
     // What became of a call, and how long it took. True: this opened the breaker.
     // With an endpoint, a throttled call pauses only that one.
-    bool ended(const ChargeOutcome& outcome, std::chrono::nanoseconds took, std::string_view endpoint = {});
+    bool ended(const CallPurpose& purpose, const ChargeOutcome& outcome, std::chrono::nanoseconds took,
+               std::string_view endpoint = {});
     // The paused endpoints, and for how much longer.
     std::map<std::string, std::chrono::nanoseconds, std::less<>> pauses() const;
-    void unreached(); // no connection was had
+    // The operation got no connection. True: this opened the breaker.
+    bool unreached(Uuid operation);
     // A moving estimate of the time from the call to its end; silence counts with its time-out.
     std::chrono::milliseconds usual() const;
 

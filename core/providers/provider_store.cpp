@@ -125,6 +125,7 @@ Result<ProviderRow> readProvider(db::Connection& connection, std::int64_t id, co
                        .breaker = {.window = std::chrono::milliseconds(rows->int64(0, 11)),
                                    .minCalls = rows->int64(0, 9),
                                    .percent = rows->int64(0, 10),
+                                   .failuresInARow = rows->int64(0, 20),
                                    .openFor = std::chrono::milliseconds(rows->int64(0, 12))},
                        .kind = std::string(rows->text(0, 13)),
                        .version = static_cast<std::int32_t>(rows->int64(0, 14)),

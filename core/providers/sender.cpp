@@ -78,7 +78,7 @@ void Sender::prepare(const Subject& subject, OnOutcome onOutcome) const
         const auto read = [self, subject, onOutcome, began = bootTime()](const http::Outcome& outcome) {
             ChargeOutcome result = classifyPreparation(self.adapter(),
                                                        fault::at(fault::PrepareAfter) ? lost() : outcome, subject);
-            self.record(result, bootTime() - began);
+            self.record({.operation = subject.operationId}, result, bootTime() - began);
             onOutcome(std::move(result));
         };
         self.m_provider->call(*self.adapter().flowOf(subject).prepare(subject), read);
@@ -87,12 +87,12 @@ void Sender::prepare(const Subject& subject, OnOutcome onOutcome) const
         onOutcome({});
 }
 
-void Sender::acquire(OnSlot onSlot) const
+void Sender::acquire(Uuid operation, OnSlot onSlot) const
 {
     const bool isProbe = m_gate->state() == BreakerState::HalfOpen;
-    const auto check = [self = *this, isProbe, onSlot](Result<std::unique_ptr<Slot>> slot) {
-        if (!slot && slot.error().code == ErrorCode::NotSent)
-            self.m_gate->unreached();
+    const auto check = [self = *this, operation, isProbe, onSlot](Result<std::unique_ptr<Slot>> slot) {
+        if (!slot && slot.error().code == ErrorCode::NotSent && self.m_gate->unreached(operation))
+            self.logOpenedBreaker(slot.error().detail);
         else if (slot && !isProbe && self.m_gate->state() != BreakerState::Closed) // it opened during the wait
             slot = breakerOpen();
         onSlot(std::move(slot));
@@ -109,10 +109,11 @@ std::unique_ptr<Slot> Sender::takeReady() const
 void Sender::send(std::unique_ptr<Slot> slot, Charge charge, OnOutcome onOutcome) const
 {
     const OperationKind kind = charge.subject.kind;
+    const CallPurpose purpose{.operation = charge.subject.operationId};
     std::move(*slot).charge(std::move(charge),
-                            [self = *this, kind, onOutcome = std::move(onOutcome)](ChargeOutcome outcome) {
+                            [self = *this, kind, purpose, onOutcome = std::move(onOutcome)](ChargeOutcome outcome) {
                                 if (outcome.reachedProvider())
-                                    self.record(outcome, bootTime() - outcome.sentAt, nameOf(kind));
+                                    self.record(purpose, outcome, bootTime() - outcome.sentAt, nameOf(kind));
                                 onOutcome(std::move(outcome));
                             });
 }
@@ -128,7 +129,8 @@ void Sender::inquire(Inquiry inquiry) const
             const bool isLost = fault::at(inquiry.cancels ? fault::CancelAfter : fault::InquiryAfter);
             InquiryOutcome result = classifyInquiry(self.adapter(), isLost ? lost() : outcome, inquiry.subject,
                                                     self.row().credentials.apiSecret);
-            self.record(result.charge, bootTime() - began, endpoint);
+            self.record({.operation = inquiry.subject.operationId, .isInquiry = true}, result.charge,
+                        bootTime() - began, endpoint);
             self.m_gate->asked();
             inquiry.onOutcome(std::move(result));
         };
@@ -149,7 +151,7 @@ void Sender::retrieve(http::OutRequest request, std::function<void(std::optional
     const auto call = [self = *this, request = std::move(request), onObject] {
         self.m_provider->call(request, [self, onObject, began = bootTime()](const http::Outcome& outcome) {
             const Subject any{.operationId = {}, .amount = Money(1, allCurrencies().front())};
-            self.record(classifyInquiry(self.adapter(), outcome, any).charge, bootTime() - began);
+            self.record({.isInquiry = true}, classifyInquiry(self.adapter(), outcome, any).charge, bootTime() - began);
             const auto* answered = std::get_if<http::Answered>(&outcome);
             auto object = parseJson(answered && answered->status == 200 ? answered->body : "");
             onObject(object ? std::optional(*std::move(object)) : std::nullopt);
@@ -180,16 +182,21 @@ void Sender::testConnection(std::function<void(std::string, std::string)> onResu
     });
 }
 
-void Sender::record(const ChargeOutcome& outcome, std::chrono::nanoseconds duration, std::string_view endpoint) const
+void Sender::record(const CallPurpose& purpose, const ChargeOutcome& outcome, std::chrono::nanoseconds duration,
+                    std::string_view endpoint) const
 {
     if (!m_adapter->kind().limitsEachEndpoint)
         endpoint = {};
     if (!endpoint.empty() && outcome.backoff == BreakerCause::RateLimited && !m_gate->pauses().contains(endpoint))
         spdlog::warn("provider {}: rate limit exceeded, pausing {}", row().name, endpoint);
-    if (m_gate->ended(outcome, duration, endpoint))
-        spdlog::warn("provider {}: circuit breaker open for {} s ({}, {})", row().name,
-                     std::chrono::ceil<std::chrono::seconds>(m_gate->opensIn()).count(), nameOf(m_gate->cause()),
-                     outcome.httpStatus ? "HTTP " + std::to_string(*outcome.httpStatus) : "no response");
+    if (m_gate->ended(purpose, outcome, duration, endpoint))
+        logOpenedBreaker(outcome.httpStatus ? "HTTP " + std::to_string(*outcome.httpStatus) : "no response");
+}
+
+void Sender::logOpenedBreaker(std::string_view error) const
+{
+    spdlog::warn("provider {}: circuit breaker open for {} s ({}, {})", row().name,
+                 std::chrono::ceil<std::chrono::seconds>(m_gate->opensIn()).count(), nameOf(m_gate->cause()), error);
 }
 
 } // namespace tekil::providers

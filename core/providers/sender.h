@@ -34,7 +34,7 @@ public:
     void prepare(const Subject& subject, OnOutcome onOutcome) const;
     // Takes a slot with a ready connection. Errors: ProviderUnavailable (the breaker is open, or the rate
     // limit is used up), NotSent, Overloaded.
-    void acquire(OnSlot onSlot) const;
+    void acquire(Uuid operation, OnSlot onSlot) const;
     // The same without any wait. Null if no connection is ready, the breaker is not closed or there is a rate limit.
     std::unique_ptr<Slot> takeReady() const;
     // Sends an attempt that was committed while holding the slot.
@@ -62,7 +62,9 @@ private:
     // Runs `work` when the rate limit allows. False if the breaker or the rate limit refuses.
     bool inTurn(std::function<void()> work) const;
     // The endpoint is an operation's kind, or an inquiry's path.
-    void record(const ChargeOutcome& outcome, std::chrono::nanoseconds duration, std::string_view endpoint = {}) const;
+    void record(const CallPurpose& purpose, const ChargeOutcome& outcome, std::chrono::nanoseconds duration,
+                std::string_view endpoint = {}) const;
+    void logOpenedBreaker(std::string_view error) const;
 
     http::Loop* m_loop = nullptr;
     std::shared_ptr<const ProviderRow> m_row;

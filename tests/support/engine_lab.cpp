@@ -142,6 +142,8 @@ EngineLab::EngineLab(const LabOptions& options) : m_options(options), m_director
     }
     restart();
     owner(kJournalOutbox);
+    // Tests lose several responses in a row to get Unknown operations. Those of the circuit breaker set it back.
+    owner("alter table tekil.provider alter breaker_failures set default 1000");
     m_account = admin({"account", "open", "--currency", "TRY"}, "accountId");
     credit(m_account, "100000000.00");
     Texts provider{"provider", "add", "--name", "bank", "--url", bankUrl(), "--capability", options.capability};

@@ -171,6 +171,7 @@ Site::Site(const Banks& banks, const SiteOptions& options) : m_directory(makeScr
             + ", 'UTF8')), a.id, (select max(provider_id) from tekil.provider) from a returning merchant_id, "
               "default_account_id) insert into tekil.merchant_account (merchant_id, account_id) select * from m");
     }
+    sql("update tekil.provider set breaker_failures = 1000"); // nearly every operation here meets a fault
     sql("update tekil.provider set features = '{authorize,checkout,withdraw}' where kind = 'generic'");
 }
 

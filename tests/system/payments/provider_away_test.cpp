@@ -50,7 +50,7 @@ private:
                         "--capability", "idempotent,inquiry"};
         arguments.insert(arguments.end(), more.begin(), more.end());
         m_lab->admin(arguments, "providerId");
-        m_lab->owner("update tekil.provider set breaker_min_calls = 6, breaker_open = '300 milliseconds' where name = '"
+        m_lab->owner("update tekil.provider set breaker_failures = 3, breaker_open = '300 milliseconds' where name = '"
                      + name + "'");
     }
 
