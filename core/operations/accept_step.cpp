@@ -11,6 +11,9 @@ namespace tekil::operations {
 
 namespace {
 
+// A client that hardly waits, or not at all, still gets the page of a provider that works.
+constexpr std::chrono::seconds kShortestPageWait{3};
+
 // Of operations.accept.
 enum Column : std::uint8_t {
     Id,
@@ -167,6 +170,7 @@ void AcceptStep::accepted(const OperationPtr& operation, const db::Rows& rows, i
 {
     m_context.traffic.accepted(*operation);
     operation->call.paymentReference = rows.optionalText(row, PaymentReference).value_or("");
+    operation->pageDueAt = bootTime() + kShortestPageWait;
     if (isQueued(*operation)) {
         operation->progress = Progress::PossiblySent; // this engine cannot see the other one's attempt
         m_flow.advance(operation, Stage::Queued);

@@ -52,7 +52,7 @@ public:
     virtual ~Flow() = default;
     // All from any thread.
     virtual void advance(const OperationPtr& operation, Stage stage) = 0;
-    // Responds with the stored state while the operation continues.
+    // Responds with the stored state while the operation continues. A checkout whose page is overdue fails first.
     virtual void respondWithStatus(const OperationPtr& operation) = 0;
     // Runs database work in the background. A full queue fails it at once.
     virtual void defer(jobs::Chore chore) = 0;

@@ -151,6 +151,15 @@ Result<void> FinishStep::completeOrdinary(db::Connection& connection, Batch& bat
     return {};
 }
 
+Result<void> FinishStep::failWithoutPage(db::Connection& connection, Uuid checkout) const
+{
+    const Options& options = m_context.options;
+    const auto rows = db::runBatch(
+        connection, sql::operations::finish,
+        {argumentsOf({checkout, 0, Outcome::pageOverdue(), {}, {}}, options.instance, options.secretsKey)});
+    return rows ? Result<void>() : rows.error();
+}
+
 void FinishStep::recorded(const OperationPtr& operation, const db::Rows& rows, int row)
 {
     operation->attempt = {};

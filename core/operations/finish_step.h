@@ -22,6 +22,9 @@ public:
     Result<void> run(db::Connection& connection, Batch& batch) override;
     void fail(const Batch& batch, const Error& error) override;
 
+    // Fails a checkout unless its page has arrived. It needs no lease, so another step may own the operation.
+    Result<void> failWithoutPage(db::Connection& connection, Uuid checkout) const;
+
 private:
     // Takes those that it has completed out of the batch.
     Result<void> completeOrdinary(db::Connection& connection, Batch& batch);

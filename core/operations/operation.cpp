@@ -76,6 +76,11 @@ std::size_t Operation::route() const
     return static_cast<std::size_t>(request().accountId.value_or(m_submission.merchantId));
 }
 
+bool Operation::isPageOverdue() const
+{
+    return isRequestedCheckout() && isWaitOver && bootTime() >= pageDueAt.load();
+}
+
 void Operation::respond(Response response)
 {
     if (!m_hasResponded.exchange(true))

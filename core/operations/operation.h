@@ -50,6 +50,7 @@ struct Outcome {
 
     static Outcome of(providers::ChargeOutcome details, bool isFromInquiry = false);
     static Outcome nothingSent(Kind kind) { return {kind, {.proof = providers::Proof::NotSent, .code = "not_sent"}}; }
+    static Outcome pageOverdue() { return {Kind::Left, {.code = "no_page"}}; } // see tekil.lacks_page
     bool isFinal() const;
 };
 std::string_view nameOf(Outcome::Kind kind);
@@ -79,6 +80,13 @@ public:
     // Only for a full refund, before it counts as accepted.
     void setAmount(Money amount) { m_submission.request.amount = amount; }
 
+    // A checkout that this engine has accepted for a client. It fails if it has no page when the client's wait is over.
+    bool isRequestedCheckout() const
+    {
+        return origin == Origin::Request && request().kind == OperationKind::Checkout && isAccepted();
+    }
+    bool isPageOverdue() const;
+
     // Only the first response reaches the client.
     void respond(Response response);
     bool hasResponded() const { return m_hasResponded; }
@@ -88,6 +96,8 @@ public:
     const std::chrono::nanoseconds started; // bootTime()
     std::atomic<Progress> progress = Progress::Claimed;
     std::atomic<bool> isWaitOver; // the client gets 202 from now on
+    // A checkout's first call has until then, even if the wait is shorter. Zero once a call has failed.
+    std::atomic<std::chrono::nanoseconds> pageDueAt = std::chrono::nanoseconds::max();
     std::int64_t epoch = 1;
     std::atomic<bool> isLeaseLost = false; // no side effect may follow
     int tries = 0; // of the current step

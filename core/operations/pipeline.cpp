@@ -141,7 +141,14 @@ void Pipeline::advance(const OperationPtr& operation, Stage stage)
             advance(operation, Stage::Pending);
         return;
     case Stage::Queued: m_context.inFlight.remove(*operation); return m_queued.follow(operation);
-    case Stage::Pending: respondWithStatus(operation); break;
+    case Stage::Pending:
+        operation->pageDueAt = 0ns;
+        if (operation->isRequestedCheckout() && !operation->isWaitOver && !m_context.isDraining) {
+            operation->call.slot.reset();
+            return advance(operation, Stage::Queued); // recovery may still get its page in time
+        }
+        respondWithStatus(operation);
+        break;
     case Stage::Unsent: {
         const std::lock_guard lock(m_unsentMutex);
         m_unsent.push_back(operation);
@@ -173,8 +180,19 @@ bool Pipeline::pushTransfer(jobs::Chore chore)
 
 void Pipeline::respondWithStatus(const OperationPtr& operation)
 {
-    if (!operation->hasResponded())
-        lookUp(statusQueryFor(operation));
+    const auto respond = [this, operation] {
+        if (!operation->hasResponded())
+            lookUp(statusQueryFor(operation));
+    };
+    if (!operation->isPageOverdue() || m_context.isDraining)
+        return respond();
+    const auto fail = [this, operation, respond](db::Connection& connection) {
+        auto failed = m_finish.failWithoutPage(connection, operation->id);
+        if (failed)
+            respond();
+        return failed;
+    };
+    defer({fail, [respond](const Error&) { respond(); }}); // tekil.end_overdue_stages then fails it
 }
 
 void Pipeline::lookUp(StatusQuery query)

@@ -171,6 +171,9 @@ void SendStep::retry(const OperationPtr& operation)
     }
     if (m_context.isDraining)
         return m_flow.advance(operation, Stage::Unsent);
+    operation->pageDueAt = 0ns;
+    if (operation->isPageOverdue())
+        return m_flow.advance(operation, Stage::Pending);
     // While one provider is down, operations that no client waits for must not crowd out the others.
     if (waitsForLease || (operation->isWaitOver && isCrowded(m_context, call.providerId)))
         return m_flow.advance(operation, Stage::Done);

@@ -1,4 +1,4 @@
--- needs: holds/send_obstacle evidence/provider_evidence operations/finish_row operations/of_earlier_account operations/operation
+-- needs: stages/lacks_page holds/send_obstacle evidence/provider_evidence operations/finish_row operations/of_earlier_account operations/operation
 -- Decides the states that a capture or a decline has not decided, from the attempts, which are closed by now.
 -- An operation whose accept was lost in a failover is left out.
 create or replace function tekil.decide_states(held tekil.finish_row[], moment timestamptz) returns tekil.finish_row[]
@@ -26,12 +26,12 @@ begin
             when h.outcome = 'expired' and o.created_at + v.send_deadline <= moment
                  and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent')
                 then 'Failed'
-            -- A page whose address nobody has received cannot be paid, so it fails once Tekil has no way left to get that address.
+            -- A page whose address nobody has received cannot be paid, so it fails once Tekil has no way or no time left to get it.
             when h.kind = 'checkout' and (h.outcome in ('not_found', 'left') or h.outcome = 'unknown' and h.reference is null
                      and not (v.can_idempotent or (select k.repeats_pages from tekil.provider_kind k where k.kind = v.kind))
                      and (h.code = 'not_found' or not v.can_inquiry))
-                 and (h.code in ('pending', 'amount_mismatch', 'posting_failed')) is not true and tekil.provider_evidence(h.operation_id) is null
-                 and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.why = 'restored') then 'Failed'
+                 and (h.code in ('pending', 'amount_mismatch', 'posting_failed')) is not true
+                 and tekil.lacks_page(h.operation_id) then 'Failed'
             when h.outcome = 'not_found' and tekil.provider_evidence(h.operation_id) is null
                  and (v.not_found_final
                       -- A withdrawal without approval, which no known restore can have sent.

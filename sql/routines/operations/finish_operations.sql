@@ -10,6 +10,7 @@
 --   expired             Failed if nothing was ever sent and the send deadline has passed, or tekil.send_obstacle stops it; else no change
 --   not_found           Failed if that is final at this provider and late enough; else Unknown
 --   left                an Unknown one that no engine can advance: it is due again in a day
+--                       With the code no_page, a checkout whose page is overdue: Failed if tekil.lacks_page
 -- tekil.report_rule decides what a report does to an operation that has ended. `details` has JSON for tekil.follow_provider.
 -- sent_after_us counts from the attempt's start to its first byte. Results, in the order given: done | lost (the lease). Safe to repeat.
 -- Locks: records, payments, the kind's rows, reservations, accounts, each in key order.

@@ -1,6 +1,7 @@
--- needs: operations/finish_row
+-- needs: operations/finish_row stages/lacks_page
 -- Locks the records in key order, and returns the outcomes that count: those of the lease holder, and a provider's capture or
 -- decline from anyone, because no other engine can learn better. States that need the attempts are left to tekil.decide_states.
+-- Anyone may also say that a checkout's page is overdue.
 create or replace function tekil.lock_outcomes(operation_ids uuid[], lease_epochs bigint[], attempts int[], outcomes text[],
     references_ text[], codes text[], http_statuses int[], asked boolean[]) returns tekil.finish_row[]
     language plpgsql
@@ -22,6 +23,7 @@ begin
              order by r.merchant_id, r.idempotency_key for no key update of r) l
      where l.status in ('Processing', 'Unknown')
        and case when l.outcome in ('authorized', 'awaiting', 'lapsed') then l.kind in ('authorization', 'checkout')
+                when (l.outcome, l.code) = ('left', 'no_page') then tekil.lacks_page(l.operation_id)
                 else l.current_epoch = l.lease_epoch or l.outcome in ('captured', 'declined', 'returned') end;
     return coalesce(held, '{}');
 end

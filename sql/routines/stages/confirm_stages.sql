@@ -12,7 +12,7 @@ begin
                redirect_url = case when m.reaches is null then s.redirect_url else m.redirect_url end,
                page_expires_at = case m.reaches when 'AwaitingCustomer' then m.until else s.page_expires_at end,
                authorized_until = case m.reaches when 'Authorized' then m.until else s.authorized_until end,
-               overdue_at = case when k.is_decided then m.until else s.overdue_at end,
+               overdue_at = case when k.is_decided then m.until when m.reaches is null then s.overdue_at end,
                warn_at = case when k.is_decided or m.doubt like '%overdue' then m.warn_at else s.warn_at end,
                saved_method = case when m.reaches in ('Failed', 'Canceled') then null else coalesce(m.saved_method, s.saved_method) end,
                is_prompted = s.is_prompted and not k.is_decided,

@@ -75,6 +75,67 @@ private Q_SLOTS:
         QCOMPARE(m_shop->status(page), "Failed"s);
     }
 
+    void anOverduePageFailsUnlessSomebodyMayHaveIt_data()
+    {
+        QTest::addColumn<QString>("state");
+        QTest::addColumn<QString>("becomes");
+        for (const auto& [state, becomes] : {std::pair("unsent", "Failed"),
+                                             {"being sent", "Failed"},
+                                             {"lost", "Failed"},
+                                             {"arrived", "AwaitingCustomer"},
+                                             {"pending", "Unknown"},
+                                             {"restored", "Unknown"}})
+            QTest::newRow(state) << QString::fromLatin1(state) << QString::fromLatin1(becomes);
+    }
+    // By the engine that its client asked, or by recovery after that engine has died.
+    void anOverduePageFailsUnlessSomebodyMayHaveIt()
+    {
+        QFETCH(QString, state);
+        QFETCH(QString, becomes);
+        const auto waitedFor = m_shop->startPage(), orphaned = m_shop->startPage();
+        for (const auto& page : {waitedFor, orphaned})
+            if (state == u"being sent")
+                m_shop->run<operations::AttemptStep>(page);
+            else if (state == u"arrived" || state == u"pending")
+                m_shop->answer(page,
+                               {state == u"pending" ? "pending" : "awaiting_customer", page->id.text(), {}, kPage});
+            else if (state != u"unsent")
+                m_shop->lose(page);
+        if (state == u"restored")
+            m_shop->books.sql("update tekil.provider_attempt set why = 'restored' where state = 'no_answer'");
+        const std::string before = m_shop->status(orphaned);
+        giveUp(waitedFor);
+        endOverdue();
+        QCOMPARE(m_shop->status(waitedFor) + " " + m_shop->status(orphaned), becomes.toStdString() + " " + before);
+        m_shop->books.sql("update tekil.staged_payment set overdue_at = overdue_at - interval '30 seconds'");
+        endOverdue();
+        QCOMPARE(m_shop->status(orphaned), becomes.toStdString());
+        QCOMPARE(m_shop->books.count("business_identity where invoice_id like 'order-%'"),
+                 becomes == u"Failed" ? "0"s : "2"s);
+    }
+
+    void moneyOnAPageThatWasGivenUpIsACase_data()
+    {
+        QTest::addColumn<QString>("report");
+        QTest::addColumn<QString>("cases");
+        for (const auto& [report, cases] : {std::pair("awaiting_customer", ""),
+                                            {"expired", ""},
+                                            {"captured", "late_capture"},
+                                            {"authorized", "late_authorization"}})
+            QTest::newRow(report) << QString::fromLatin1(report) << QString::fromLatin1(cases);
+    }
+    void moneyOnAPageThatWasGivenUpIsACase()
+    {
+        QFETCH(QString, report);
+        QFETCH(QString, cases);
+        const auto page = m_shop->lose(m_shop->startPage());
+        giveUp(page);
+        QCOMPARE(m_shop->of(page, "inquiry_at is not null"), "t"s);
+        m_shop->report(page, {report.toStdString(), "P", {}, kPage});
+        QCOMPARE(m_shop->repeat(page, "retry") + m_shop->member("redirectUrl"), "402 Failed new-key"s);
+        QCOMPARE(m_shop->books.cases(), cases.toStdString());
+    }
+
     void aCustomerWithAnOpenPageCannotBeErased()
     {
         m_shop->page();
@@ -246,6 +307,11 @@ private Q_SLOTS:
     }
 
 private:
+    void giveUp(const OperationPtr& page)
+    {
+        must(operations::FinishStep(m_shop->context, *m_shop).failWithoutPage(m_shop->books.engine, page->id));
+    }
+    void endOverdue() { m_shop->books.sql("select tekil.end_overdue_stages(10, gen_random_uuid())"); }
     int take(const std::vector<std::int64_t>& closed = {}) const
     {
         return must(m_shop->books.engine.run(sql::stages::takeInquiries, db::Params().add(closed))).count();

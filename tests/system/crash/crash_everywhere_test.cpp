@@ -341,6 +341,16 @@ private:
     std::string judge(std::uint16_t port) const;
     std::string judgeOwnBehaviour() const;
     bool isSettled() const;
+    // A checkout whose page had not arrived when its client's wait was over.
+    bool wasPageOverdue() const
+    {
+        return m_scenario.kind.name == "checkout"
+               && m_site.sql("select count(*) from tekil.idempotency_record r join tekil.payment_state_change c "
+                             "using (operation_id) where c.to_status = 'Failed' and c.cause = 'no_page' "
+                             "and r.idempotency_key = '"
+                             + m_key + "'")
+                      == "1";
+    }
     Reply post(std::uint16_t port) const
     {
         return exchange(port, "POST", m_path, Site::headers(m_scenario.provider, m_key), m_body);
@@ -574,15 +584,15 @@ std::string Run::judge(std::uint16_t port) const
         "finish.before", "renew.before",  "renew.after",  "drain"};
     const int least = (kHeld.contains(m_scenario.place()) ? 1 : 0)
                       + (m_scenario.second == "takeover.after:crash" ? 1 : 0);
-    if (!m_scenario.first.ends_with(":fail") && end.takeovers < least)
+    if (!m_scenario.first.ends_with(":fail") && end.takeovers < least && !wasPageOverdue())
         return "its history tells " + std::to_string(end.takeovers) + " takeovers";
     const bool firstEnded = isEnd(m_firstReply);
     if (firstEnded && m_firstReply.body != m_lastReply.body)
         return "the client was told two ends: " + m_firstReply.body + " and " + m_lastReply.body;
     const bool hasEffect = std::ranges::count(executed(m_banks), end.operation) > 0;
-    // A page that can be neither requested again nor looked up fails with its lost response, because nobody can pay it.
-    const bool isLostPage = m_scenario.kind.name == "checkout" && end.status == "Failed" && !m_provider.canIdempotent
-                            && !m_provider.canInquiry;
+    // Nobody can pay a lost page, so it fails if it can be neither requested again nor looked up, or not in time.
+    const bool isLostPage = m_scenario.kind.name == "checkout" && end.status == "Failed"
+                            && ((!m_provider.canIdempotent && !m_provider.canInquiry) || wasPageOverdue());
     if (isLostPage
         && ((m_firstReply.body + m_lastReply.body).find("redirectUrl") != std::string::npos
             || std::ranges::count(m_banks.charges(), end.operation, &BankCharge::operationId) > 0))
@@ -607,7 +617,7 @@ std::string Run::judgeOwnBehaviour() const
         return {};
     const std::string status = outcomeOf(m_site, m_key).status;
     if (m_scenario.behaviour < kCanceledInPanel)
-        return status == "Completed" ? "" : "it is " + status + " after a replayed 500";
+        return status == "Completed" || wasPageOverdue() ? "" : "it is " + status + " after a replayed 500";
     if (m_scenario.kind.name == "capture" && status != "Failed") // Unknown if its refusal was lost
         return status == "Unknown" ? "" : "a canceled hold was captured";
     return waitFor("select stage = 'Canceled' from tekil.payment where operation_id = '" + m_payment + "'")

@@ -1,6 +1,5 @@
 // What a shop meets in its first orders: page options, failed attempts, instalments, direct debits, refusals and
 // outages.
-#include "tests/support/without_recovery.h"
 #include "tests/system/providers/hosted_shop.h"
 
 using namespace tekil;
@@ -91,12 +90,12 @@ private Q_SLOTS:
     {
         m_lab->script(R"({"managedPayments":true,"rules":[{"when":{"attempt":1},"do":"error","status":500}]})");
         const std::string options = kBasket + R"(,"locale":"en-US","customer":"cus_returning")"s;
-        const auto pages = withoutRecovery(*m_lab, [&] {
-            return std::vector{open("stripe", options + R"(,"expiresIn":1800)"), open("iyzico", options)};
-        });
-        for (const Reply& page : pages) {
-            QCOMPARE(page.member("status"), "Unknown"s);
-            QVERIFY2(reaches(page, "AwaitingCustomer"), now(page).body.c_str());
+        for (const std::string& body : {order("stripe", options + R"(,"expiresIn":1800)"), order("iyzico", options)}) {
+            const Reply page = m_lab->post(body, freshKey(), {"Prefer: wait=30"});
+            QCOMPARE(page.member("status"), "AwaitingCustomer"s);
+            QCOMPARE(m_lab->sql("select count(*) > 1 from tekil.provider_attempt where operation_id = '"
+                                + page.member("operationId") + "'"),
+                     "t"s);
             const std::string sent = sentFor(now(page));
             QVERIFY2(has(sent, "Mug") && has(sent, "cus_returning"), sent.c_str());
         }
