@@ -1,4 +1,4 @@
--- needs: cost/payment_cost bookings/charge_movements bookings/refund_movements bookings/panel_refund_movements bookings/withdrawal_movement
+-- needs: bookings/booked_elsewhere cost/payment_cost bookings/charge_movements bookings/refund_movements bookings/panel_refund_movements bookings/withdrawal_movement
 -- What the ledger lacks of the provider's movements in a case: each movement's total, less what was booked under its key.
 -- An amount of zero is fully booked. No row: the case has no difference, or its payment must be resolved first.
 -- The lines of a canceled basket list whole items, but the provider returns only what refunds have left of the payment.
@@ -64,6 +64,8 @@ begin
             m.amount_minor := m.amount_minor - coalesce(booked, 0);
             if m.line_id = any (cancellations) then
                 m.amount_minor := least(0, greatest(m.amount_minor, -unrefunded));
+            elsif paid.operation_id is not null then
+                m.amount_minor := m.amount_minor + tekil.booked_elsewhere(paid.operation_id, m);
             end if;
             unrefunded := unrefunded + case m.kind when 'reversal' then m.amount_minor else 0 end;
             return next m;

@@ -60,8 +60,9 @@ begin
      group by m.currency
     union all
     select 'decline ' || c.subject, 'adjustment',
-           -- A settlement after the decline shows that it was charged after all.
-           case when is_executed or exists (select from tekil.settlement_match m join capture l using (line_id) where m.at > latest.at) then 0
+           -- A settlement after the decline shows that it was charged after all, unless a void takes it back.
+           case when is_executed or exists (select from tekil.settlement_match m join capture l using (line_id) where m.at > latest.at)
+                                    and not exists (select from line l where l.kind = 'void' and l.refund_id is null) then 0
                 else (select coalesce(sum(b.amount_minor), 0) from tekil.case_booking b
                        where b.operation_id = c.subject and b.movement = 'decline ' || c.subject) - tekil.moved_minor(c.subject) end::bigint,
            paid.currency, null, null, null

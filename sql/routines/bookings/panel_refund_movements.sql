@@ -48,6 +48,10 @@ begin
            and not exists (select from own f, fact o join tekil.settlement_line l on l.line_id = o.line_id
                             where l.instalments > 1 and l.other_refs ? 'itemRemainder' and f.amount_minor > o.amount_minor
                               and not exists (select from tekil.settlement_match m where m.leg_id = f.refund_id))
+           -- or while a void may be the line of an open decline, whose booking also fails the payment,
+           and not exists (select from tekil.reconciliation_case o, fact v
+                            where o.operation_id = c.operation_id and o.state = 'open' and o.kind = 'late_decline'
+                              and v.facts ->> 'kind' = 'void')
            -- or while it may be the return of an excess whose own case is still open.
            and not exists (select from tekil.reconciliation_case o
                             where o.operation_id = c.operation_id and o.state = 'open' and o.kind in ('duplicate_charge', 'amount_mismatch'))

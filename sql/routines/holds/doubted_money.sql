@@ -6,7 +6,17 @@ create or replace function tekil.doubted_money(c tekil.reconciliation_case) retu
     set jit = off
     set search_path = pg_catalog
 as $$
+declare
+    most bigint;
 begin
+    -- An open decline already holds the payment's money, which its refunds cannot take a second time.
+    if c.kind like '%refund%' then
+        select tekil.left_minor(p) - d.amount_minor into most
+          from tekil.reconciliation_case o join tekil.payment p on p.operation_id = o.operation_id,
+               tekil.doubted_money(o) d
+         where o.operation_id = c.operation_id and o.kind = 'late_decline' and o.state = 'open'
+           and d.account_id = p.collection_account_id;
+    end if;
     return query
     with effect as materialized (select * from tekil.booking_effect(c)),
     debit (account, minor) as (
@@ -25,8 +35,8 @@ begin
          where p.operation_id = c.operation_id and (p.status <> 'Failed' or tekil.credited_minor(p) > 0)
            and c.kind in ('unexpected_refund', 'chargeback', 'dispute_contradicted')
            and not exists (select from effect))
-    select a.account_id, sum(d.minor)::bigint from debit d join tekil.account a on a.account_id = d.account
-     where a.kind <> 'system' and a.status = 'open' group by a.account_id having sum(d.minor) > 0;
+    select a.account_id, least(sum(d.minor), most)::bigint from debit d join tekil.account a on a.account_id = d.account
+     where a.kind <> 'system' and a.status = 'open' group by a.account_id having least(sum(d.minor), most) > 0;
 exception when numeric_value_out_of_range then
     return; -- absurd amounts in a file must not keep its cases from opening
 end

@@ -1,4 +1,4 @@
--- needs: holds/doubted_money holds/release_hold debts/collect_debts
+-- needs: holds/doubted_money holds/review_holds holds/release_hold debts/collect_debts
 -- Keeps a case's hold equal to the money that it puts in doubt. It runs at the commit of whatever opens, changes or ends the case,
 -- so no path can miss it, and accounts are locked last.
 create or replace function tekil.follow_hold() returns trigger
@@ -11,6 +11,10 @@ declare
     accounts bigint[];
     amounts bigint[];
 begin
+    if c.kind = 'late_decline' then -- the holds of the payment's refunds depend on this one
+        perform tekil.review_holds(array(select o.case_id from tekil.reconciliation_case o
+                                          where o.operation_id = c.operation_id and o.kind like '%refund%'));
+    end if;
     select array_agg(d.account_id order by d.account_id), array_agg(d.amount_minor order by d.account_id) into accounts, amounts
       from tekil.doubted_money(c) d where c.state = 'open';
     if (select (array_agg(h.account_id order by h.account_id), array_agg(h.wanted_minor order by h.account_id)) is distinct from (accounts, amounts)

@@ -246,6 +246,38 @@ private Q_SLOTS:
         QCOMPARE(book(kind.toStdString()), "executed"s);
         QCOMPARE(standing(), "0 suspense 3000"s);
     }
+
+    // s is the sale's line, e the decline's event and l the void line. E and L book their cases, and x closes the
+    // decline's as wrong.
+    void aDeclineAndItsVoidLineTakeTheMoneyOnce_data()
+    {
+        QTest::addColumn<QString>("steps");
+        for (const char* steps : {"seEl", "selE", "sleE", "eslE", "slLe", "selxL", "slexL"})
+            QTest::newRow(steps) << QString::fromLatin1(steps);
+    }
+    void aDeclineAndItsVoidLineTakeTheMoneyOnce()
+    {
+        QFETCH(QString, steps);
+        pay();
+        for (const QChar step : steps) {
+            if (step == u's') {
+                m_shop->report(ShopBooks::row(++m_rows, "charge", m_payment, 10'000));
+                continue;
+            }
+            if (step == u'E' && steps.endsWith(u"lE")) // only the decline fails the payment
+                QVERIFY(book("unexpected_refund") != "executed");
+            if (step == u'e')
+                m_shop->end(m_payment.id, 0, {.proof = "declined", .reference = "pi_A", .asked = true}, {});
+            else if (step == u'l')
+                m_shop->report(ShopBooks::row(++m_rows, "charge_failure", m_payment, -10'000));
+            else if (step == u'x')
+                QCOMPARE(m_shop->act("close_case", m_shop->caseOf("late_decline")), "executed"s);
+            else
+                QCOMPARE(book(step == u'E' ? "late_decline" : "unexpected_refund"), "executed"s);
+            QVERIFY2(standing().starts_with("0 "), standing().c_str());
+        }
+        QCOMPARE(standing() + m_shop->system(), "0 clearing -50000"s);
+    }
 };
 
 TEKIL_TEST(RefundLinesTest)
