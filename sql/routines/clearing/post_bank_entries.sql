@@ -1,4 +1,4 @@
--- needs: clearing/posting/post_settlement clearing/posting/missing_legs clearing/posting/posted_leg settlement/withdrawals/withdrawal_line settlement/payouts/names_in_deposit settlement/payouts/open_deposit
+-- needs: clearing/posting/post_settlement clearing/posting/missing_legs clearing/posting/posted_leg settlement/withdrawals/withdrawal_line settlement/payouts/names_in_deposit settlement/payouts/open_deposit settlement/payouts/open_debit withdrawals/withdrawn_minor
 -- Posts the bank entries of these withdrawals. A debit shows that the bank account paid it, so its report's line no longer lowers the
 -- provider's payouts; a credit is then its return. A credit alone is its arrival in that bank account.
 create or replace function tekil.post_bank_entries(ids uuid[], posted_by text) returns void
@@ -7,7 +7,19 @@ create or replace function tekil.post_bank_entries(ids uuid[], posted_by text) r
     set enable_seqscan = off
     set jit = off
 as $$
+declare
+    late tekil.withdrawal;
 begin
+    -- The statement may have shown the debit of a Failed withdrawal before operators booked it as paid.
+    for late in select * from tekil.withdrawal w where w.withdrawal_id = any (ids) and w.status = 'Failed' loop
+        continue when tekil.withdrawn_minor(late.withdrawal_id) <= 0
+                   or exists (select from tekil.deposit o where o.withdrawal_id = late.withdrawal_id)
+                   or exists (select from tekil.settlement_line l where l.withdrawal_id = late.withdrawal_id and l.kind = 'payout');
+        update tekil.deposit d set withdrawal_id = late.withdrawal_id
+         where d.line_id = (select min(e.line_id) from tekil.open_debit e
+                             where (e.currency, e.amount_minor) = (late.currency, -late.amount_minor)
+                               and tekil.names_in_deposit(e.line_id, array[late.withdrawal_id::text, late.provider_reference]));
+    end loop;
     ids := array(select d.withdrawal_id from tekil.deposit d where d.withdrawal_id = any (ids) and d.place > 0
                  union select p.withdrawal_id from tekil.settlement_posting p where p.withdrawal_id = any (ids));
     if cardinality(ids) = 0 then

@@ -214,6 +214,31 @@ private Q_SLOTS:
         QCOMPARE(m_shop->books.system(), "bank -3000, clearing 6000, paid_out 3000"s);
     }
 
+    // l: the provider's line; b: the booking of its case; s: the bank's statement.
+    void aFailedOneThatWasPaidGetsItsBankDebit_data()
+    {
+        QTest::addColumn<QString>("order");
+        for (const char* order : {"lbs", "lsb", "slb"})
+            QTest::newRow(order) << QString::fromLatin1(order);
+    }
+    void aFailedOneThatWasPaidGetsItsBankDebit()
+    {
+        QFETCH(QString, order);
+        const auto failed = m_shop->start("W", "30");
+        m_shop->report(failed, "declined");
+        for (const QChar step : order) {
+            if (step == u'l')
+                load({line(failed, -3'000)});
+            else if (step == u's')
+                m_shop->books.load(ShopBooks::statementOf("-30,00", "EFT " + failed->id.text()));
+            else
+                QCOMPARE(m_shop->books.act("book_difference", m_shop->books.caseOf("withdrawal_contradicted")),
+                         "executed"s);
+        }
+        m_shop->books.apply();
+        QCOMPARE(m_shop->funds() + "; " + m_shop->books.system() + m_shop->books.openCases(), "70/0; bank 3000"s);
+    }
+
     void aStripePayoutLeavesClearingOnce_data()
     {
         QTest::addColumn<int>("knownAfter"); // files

@@ -1,4 +1,4 @@
--- needs: ledger/system_account settlement/withdrawals/name_withdrawals settlement/payouts/names_in_deposit
+-- needs: ledger/system_account withdrawals/withdrawn_minor settlement/withdrawals/name_withdrawals settlement/payouts/names_in_deposit
 -- Matches a file's lines to withdrawals. The first bank entry with a withdrawal's amount that names its id or the provider's
 -- reference matches it, and so does the credit of a returned one; a further one stays open.
 -- A withdrawal that the provider reports as a payout gets its bank entry as that payout.
@@ -23,7 +23,9 @@ begin
           from (select (array_agg(e.line_id order by e.amount_minor, e.line_id))[1] as line_id, w.withdrawal_id
                   from tekil.deposit e
                   join tekil.withdrawal w on (w.amount_minor, w.currency) = (abs(e.amount_minor), e.currency)
-                 where e.file_id = file.file_id and w.status in ('Completed', 'Unknown')
+                 where e.file_id = file.file_id
+                   -- A Failed one counts once operators have booked it as paid.
+                   and (w.status in ('Completed', 'Unknown') or w.status = 'Failed' and tekil.withdrawn_minor(w.withdrawal_id) > 0)
                    -- Another statement's copy of its entry matches too.
                    and not exists (select from tekil.deposit o where o.withdrawal_id = w.withdrawal_id and o.name <> e.name
                                       and (w.returned_at is null and e.amount_minor > 0 or o.amount_minor = e.amount_minor))
