@@ -252,6 +252,13 @@ private Q_SLOTS:
         other.sell("b", 10'000);
         shop.report({{"charge", 30'000, 0, "pi_a"}, {"charge", 10'000, 0, "pi_b"}, {"risk_reserved_funds", -4'000}});
         QCOMPARE(shop.balance() + " " + other.balance(), "300.00 0.00 270.00 100.00 0.00 90.00");
+
+        shop.sell("c", 40'000);
+        const std::string file = CardShop::kReportHeader + shop.rowText({"charge", 40'000, 0, "pi_c"});
+        QCOMPARE(shop.books.act("void_settlement", shop.load(file)), "executed");
+        QCOMPARE(other.balance(), "100.00 0.00 90.00");
+        shop.load(file);
+        QCOMPARE(other.balance(), "100.00 0.00 95.00");
     }
 
     // As with a million unreported payments.

@@ -1,4 +1,4 @@
--- needs: settlement/void/plan_void settlement/matching/reverse_matches settlement/files/withdraw_settlement
+-- needs: settlement/void/plan_void settlement/matching/reverse_matches settlement/files/withdraw_settlement unsettled/uncount_sales
 -- Deletes a voided file's lines, so that they can be imported again. Another file that lists one inherits it, with its matches
 -- and postings, or gets its own version stored. Returns those new lines.
 create or replace function tekil.drop_voided_lines(plan tekil.void_plan, voided_by text) returns bigint[]
@@ -20,6 +20,7 @@ begin
     others := array(select r from unnest(heirs) h join tekil.settlement_repeat r using (line_id)
                      where h.replacement is not null and r.file_id <> h.file_id);
     perform tekil.reverse_matches(plan.lines, voided_by, 'file ' || plan.file_id || ' was voided');
+    perform tekil.uncount_sales(plan.lines);
     delete from tekil.clearing_line c where c.line_id = any (plan.lines);
     delete from tekil.settlement_consequence c
      where c.line_id = any (plan.lines) or c.file_id = plan.file_id and (c.line_id is null or c.is_corrected);
