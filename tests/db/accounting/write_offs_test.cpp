@@ -1,4 +1,5 @@
 // Money that comes back for the cause of a written-off debt reverses that write-off first.
+#include "core/db/online_steps.h"
 #include "tests/db/accounting/shop_events.h"
 #include "tests/support/test_main.h"
 
@@ -117,17 +118,26 @@ private Q_SLOTS:
     void theOperatorGetsBackWhatItLost_data() // NOLINT(readability-identifier-naming): QTest's name
     {
         QTest::addColumn<std::size_t>("index");
-        for (std::size_t index = 0; index < kCauses.size(); ++index)
-            QTest::newRow(kCauses.at(index).name) << index;
+        QTest::addColumn<bool>("isUpgraded");
+        for (std::size_t index = 0; index < kCauses.size(); ++index) {
+            QTest::newRow(kCauses.at(index).name) << index << false;
+            QTest::addRow("%s, after an upgrade", kCauses.at(index).name) << index << true;
+        }
     }
     void theOperatorGetsBackWhatItLost()
     {
         const QFETCH(std::size_t, index);
+        const QFETCH(bool, isUpgraded);
         const Cause& cause = kCauses.at(index);
         EmptyShop s;
         cause.takes(s);
         QCOMPARE(s.writeOff(), "executed"s);
         QCOMPARE(s.state(), "0.00 0.00 0.00 loss " + std::to_string(cause.owedMinor));
+        if (isUpgraded) { // release 0.4.0 recorded no causes
+            s.shop.books.sql("delete from tekil.debt_cause; "
+                             "update tekil.backfill set finished_at = null, position = null where version = 131");
+            must(db::runBackfills(s.shop.books.owner, db::embeddedSchema()));
+        }
         s.shop.sell("later", 700);
         cause.returns(s);
         QCOMPARE(s.state(), "7.00 0.00 7.00 loss 0"s);
