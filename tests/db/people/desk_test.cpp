@@ -281,8 +281,9 @@ void DeskTest::everyRefusalIsGivenOnce()
         QCOMPARE(person(bad), std::string("change_invalid"));
     QCOMPARE(person(R"({"change":"role","role":"support"})"), std::string("no_change"));
     QCOMPARE(person(R"({"change":"enable"})"), std::string("no_change"));
-    // The merchant has spent what would be given back.
-    desk.sql("update tekil.account set available_minor = available_minor - 10000 where purpose = 'collection'");
+    // The merchant has spent the money, and a closed account cannot owe it.
+    desk.sql("update tekil.account set available_minor = available_minor - 10000, status = 'closed' "
+             "where purpose = 'collection'");
     const Said poor = desk.decide("fin1", asked);
     QCOMPARE(poor.state, std::string("approved"));
     QCOMPARE(desk.execute(), std::string("failed"));

@@ -76,7 +76,7 @@ void ProviderAwayTest::anOpenBreakerRefusesBeforeTheClaimAndWhatWasAcceptedWaits
     QCOMPARE(m_lab->post(paidBody, paidKey).status, 201);
 
     std::vector<std::pair<std::string, std::string>> accepted;
-    for (int i = 0; i < 4; ++i) {
+    for (int i = 0; i < 3; ++i) { // as many as open the breaker
         accepted.emplace_back(payment("10.00", "TRY", ",\"provider\":\"dead\""), freshKey());
         const Reply reply = m_lab->post(accepted.back().first, accepted.back().second, {"Prefer: respond-async"});
         QCOMPARE(reply.status, 202);
