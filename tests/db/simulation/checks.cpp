@@ -1,29 +1,20 @@
-// What must hold: whenever money leaves, and once the faults have stopped and the inbox is empty.
+// What must hold whenever money leaves, and what merchants must have seen in the end.
 #include "tests/db/simulation/world.h"
 
 namespace tekil::test::simulation {
 
-// The most that the account can have by the reports that Tekil has received.
-void World::checkLeaving(const std::string& account, std::int64_t amount)
+namespace {
+
+void requireAtMost(std::int64_t amount, std::int64_t most, const std::string& otherwise)
 {
-    std::map<const Item*, std::int64_t> byOwner;
-    for (const Item& item : m_provider.items) {
-        if (item.account != account || (item.isFrozen && item.payment))
-            continue;
-        if (item.isPayment())
-            byOwner[&item] += (item.isKnown() && item.moved() == 0 && item.truth.status != "declined"
-                               && item.truth.status != "canceled")
-                                      || !item.isKnown() || item.isDuplicated
-                                  ? item.mostReported * (item.isDuplicated ? 2 : 1)
-                                  : item.moved();
-        else if (item.isKnown())
-            byOwner[&item.owner()] -= std::min(item.moved(), item.requested);
-    }
-    std::int64_t most = m_transferred[account];
-    for (const auto& [owner, sum] : byOwner)
-        most += owner->isPayment() ? std::max<std::int64_t>(sum, 0) : sum;
-    require(amount <= most,
-            "money left that was known to be gone: " + std::to_string(amount) + " of at most " + std::to_string(most));
+    require(amount <= most, otherwise + ": " + std::to_string(amount) + " of at most " + std::to_string(most));
+}
+
+} // namespace
+
+void World::checkLeaving(const Account& account, std::int64_t amount)
+{
+    requireAtMost(amount, m_limits.mostOf(account), "money left that was known to be gone");
 }
 
 void World::checkFirstSend(const Item& item)
@@ -31,42 +22,18 @@ void World::checkFirstSend(const Item& item)
     if (item.kind != OperationKind::Refund && item.kind != OperationKind::Withdrawal)
         return;
     require(!m_isSwitchedOff, item.name + " was sent although it is switched off");
+    if (item.payment) {
+        requireAtMost(item.requested, m_limits.mostOf(*item.payment), "more was refunded than was known to be left");
+        if (!m_business.netsRefunds(*item.account))
+            checkLeaving(*item.account, item.requested);
+        return;
+    }
     for (const Item& other : m_provider.items)
-        require(item.kind != OperationKind::Withdrawal || other.kind != item.kind || other.label != item.label
-                    || !other.isKnown() || other.moved() == 0,
+        require(other.kind != item.kind || other.label != item.label || !other.isKnown() || other.moved() == 0,
                 "a reference was paid twice: by " + other.name + " and " + item.name);
-    require(!item.payment || !item.payment->isKnown() || item.payment->truth.status != "declined",
-            "a declined payment was refunded by " + item.name);
-    checkLeaving(item.account, item.requested);
-}
-
-// Operators have moved all suspense to its payment's account, so each account has what the provider moved for it.
-void World::checkLedger()
-{
-    std::map<std::string, std::int64_t> expected = m_transferred;
-    std::map<std::string, std::int64_t> byOwner;
-    for (const Item& item : m_provider.items) {
-        expected[item.account] += item.net();
-        byOwner[item.owner().id.text()] += item.net();
-    }
-    for (const Row& row : rows("select coalesce(t.operation_id, w.withdrawal_id), e.amount_minor from tekil.account a "
-                               "join tekil.ledger_entry e using (account_id) "
-                               "join tekil.ledger_transaction t using (transaction_id) left join "
-                               "tekil.withdrawal_posting w using (transaction_id) where a.provider_id = "
-                               + m_providerId))
-        byOwner[row[0]] += std::stoll(row[1]);
-    for (const auto& [id, missing] : byOwner)
-        require(missing == 0, "clearing lacks " + std::to_string(missing) + " of "
-                                  + (id.empty() ? "no operation" : m_provider.find(id)->name));
-    for (const std::string& account : m_accounts) {
-        const std::string has = value("select available_minor + (select coalesce(sum(c.amount_minor), 0) from "
-                                      "tekil.debt_change c where c.account_id = a.account_id "
-                                      "and c.cause in ('written_off', 'reinstated')) || '/' || reserved_minor from "
-                                      "tekil.account_balance a where account_id = "
-                                      + account);
-        require(has == std::to_string(expected[account]) + "/0",
-                "an account has " + has + " instead of " + std::to_string(expected[account]));
-    }
+    checkLeaving(*item.account, item.requested);
+    if (m_business.isSettledOnly)
+        requireAtMost(item.requested, m_limits.mostSettled(*item.account), "unsettled money was withdrawn");
 }
 
 // What a merchant believes who follows the last webhook of each object.
@@ -74,11 +41,12 @@ void World::checkWebhooks()
 {
     std::map<std::string, std::int64_t> believed;
     std::set<std::string> failed;
-    for (const Row& row : rows("select m.kind, coalesce(m.body, (select t.response from tekil.payment_text t where "
-                               "t.operation_id = m.operation_id)), m.operation_id "
-                               "from tekil.outbox_message m join tekil.message_owner o using (operation_id) where "
-                               "m.kind !~ 'Requested' and o.merchant_id = "
-                               + m_merchant + " order by m.sequence")) {
+    for (const Row& row :
+         m_tekil.query("select m.kind, coalesce(m.body, (select t.response from tekil.payment_text t where "
+                       "t.operation_id = m.operation_id)), m.operation_id "
+                       "from tekil.outbox_message m join tekil.message_owner o using (operation_id) where "
+                       "m.kind !~ 'Requested' and o.merchant_id in ($1, $2) order by m.sequence",
+                       {shopId(), std::to_string(m_business.merchants.back().id)})) {
         const JsonValue data = must(parseJson(row[1]));
         const JsonValue* correction = data.find("correction");
         const auto minor = [](std::string_view text) { return text == "0.00" ? 0 : must(minorFromDecimal(text, 2)); };
@@ -120,17 +88,19 @@ void World::checkInvoices()
         const auto isPaidBy = [&](const Item& each) {
             return each.isPayment() && each.label == invoice && each.moved() > 0;
         };
-        const bool isPaid = m_provider.any([&](const Item& each) {
-            return isPaidBy(each)
-                   && value("select status from tekil.payment where operation_id = " + idOf(each)) == "Completed";
-        });
+        const auto isCompleted = [&](const Item& each) {
+            return m_tekil.value("select status from tekil.payment where operation_id = $1", {each.id.text()})
+                   == "Completed";
+        };
+        if (m_provider.any(
+                [&](const Item& each) { return each.label == invoice && each.hasVoid && isCompleted(each); }))
+            continue; // its void may have been booked as a refund
+        const bool isPaid = m_provider.any([&](const Item& each) { return isPaidBy(each) && isCompleted(each); });
         if (!isPaid && m_provider.any(isPaidBy))
             continue; // an extra charge
-        const Item again{.account = m_accounts[0], .label = invoice, .requested = 1'000};
-        submit(payment(again), again);
-        while (!m_calls.empty())
-            continueCall(0);
-        require(m_provider.items.back().wasSent != isPaid,
+        const Item* again = pay({.account = m_busiest, .label = invoice, .requested = 6'000});
+        endCalls();
+        require((again && again->wasSent) != isPaid,
                 "invoice "s + invoice + (isPaid ? " was paid twice" : " cannot be paid"));
     }
 }

@@ -1,82 +1,138 @@
-// The merchant's requests.
+// The merchants' requests. Those that return an item have claimed its key, and leave the rest to the engines.
+// They return null if Tekil refuses the request before that.
 #include "tests/db/simulation/world.h"
 
 namespace tekil::test::simulation {
 
-OperationPtr World::payment(const Item& item)
+namespace {
+
+std::string moneyOf(std::int64_t amount, const Account& account)
 {
-    return m_tekil.payment(
-        newKey(), R"("invoiceId":")" + item.label + R"(","amount":")" + decimalFromMinor(item.requested, 2)
-                      + R"(","creditAccountId":)" + item.account + (item.isManual ? R"(,"capture":"manual")" : "")
-                      + (item.kind == OperationKind::Checkout ? R"(,"checkout":{"returnUrl":"https://shop.example"})"
-                                                              : R"(,"paymentMethod":{"token":"tok_1"})"));
+    return R"("amount":")" + decimalFromMinor(amount, 2) + R"(","currency":")" + account.currency + "\"";
 }
 
-void World::order()
+OperationPtr newOperation(operations::Submission submission)
 {
-    using enum OperationKind;
-    Item item{.kind = m_provider.items.empty() ? m_favourites[0] : m_dice.oneOf(m_favourites),
-              .account = m_accounts[m_dice.percent(15) ? 1 : 0],
-              .label = "N-" + std::to_string(m_dice.below(3)),
-              .requested = m_dice.oneOf<std::int64_t>({1'000, 1'000, 3'000, 6'000})};
-    const std::string amount = R"("amount":")" + decimalFromMinor(item.requested, 2) + "\"";
-    if (item.kind == Withdrawal && m_dice.percent(80)) { // it tries a declined one again, or starts a new one
-        const Row declined = m_dice.oneOf(
-            rows("select reference from tekil.withdrawal where decline_code = 'declined' and merchant_id = "
-                 + m_merchant + " order by created_at"));
-        item.label = !declined.empty() && m_dice.percent(70) ? declined[0] : newKey();
-    }
-    if (item.kind == Withdrawal)
-        return submit(m_tekil.withdrawal(newKey(), amount + R"(,"reference":")" + item.label + R"(","accountId":)"
-                                                       + item.account),
-                      item);
-    if (item.kind != Refund && !item.isStep()) {
-        item.requested = m_provider.isCalm && m_isRich ? 30'000 : 6'000;
-        item.isManual = item.kind == Authorization || (item.kind == Checkout && m_dice.percent(70));
-        return submit(payment(item), item);
-    }
-    const Row target = m_dice.oneOf(rows(
-        "select operation_id from tekil.payment where merchant_id = " + m_merchant + " and coalesce(stage, status) in "
-        + (item.kind == Refund ? "('Completed')" : "('Authorized', 'AwaitingCustomer')") + " order by created_at"));
-    if (target.empty() || (item.kind == Refund && m_isSwitchedOff))
-        return;
-    item.payment = m_provider.find(target[0]);
-    submit(item.kind == Refund
-               ? m_tekil.followUp({m_books.merchant, newKey(), item.payment->id,
-                                   must(payments::readRefundRequest("{" + amount + "}"))})
-               : m_tekil.step(item.kind, newKey(), item.payment->id, item.kind == Capture ? "{" + amount + "}" : "{}"),
-           item);
+    submission.onResponse = [](const operations::Response&) {};
+    return std::make_shared<operations::Operation>(Uuid::next(), std::move(submission), operations::Origin::Request);
 }
 
-void World::submit(const OperationPtr& operation, Item item)
+operations::Submission paymentOf(const Account& account, const std::string& key, const std::string& members)
+{
+    const auto request = must(payments::readPaymentRequest("{" + members + "}"));
+    return {
+        .merchantId = account.merchant->id, .key = key, .request = request, .hash = payments::canonicalHash(request)};
+}
+
+} // namespace
+
+Item* World::pay(Item item)
+{
+    const Account& account = *item.account;
+    std::string members = moneyOf(item.requested, account) + R"(,"invoiceId":")" + item.label + "\"";
+    members += item.kind == OperationKind::Checkout ? R"(,"checkout":{"returnUrl":"https://shop.example"})"
+                                                    : R"(,"paymentMethod":{"token":"tok_1"})";
+    if (account.role != Account::Role::Collection)
+        members += R"(,"creditAccountId":)" + account.id;
+    if (item.isManual)
+        members += R"(,"capture":"manual")";
+    return submit(paymentOf(account, newKey(), members), std::move(item));
+}
+
+Item* World::refund(Item& payment, std::int64_t amount, bool omitsAmount)
+{
+    const std::string body = omitsAmount ? "{}" : "{" + moneyOf(amount, *payment.account) + "}";
+    return followUp(
+        {payment.account->merchant->id, newKey(), payment.id, must(payments::readRefundRequest(body))},
+        {.kind = OperationKind::Refund, .payment = &payment, .requested = amount, .omitsAmount = omitsAmount});
+}
+
+Item* World::endHold(OperationKind kind, Item& payment, std::int64_t amount)
+{
+    const bool isCapture = kind == OperationKind::Capture;
+    const std::string body = isCapture ? R"({"amount":")" + decimalFromMinor(amount, 2) + "\"}" : "{}";
+    return followUp({payment.account->merchant->id, newKey(), payment.id, must(payments::readStepRequest(body, kind))},
+                    {.kind = kind, .payment = &payment, .requested = isCapture ? amount : payment.requested});
+}
+
+Item* World::withdraw(Account& account, std::int64_t amount, const std::string& reference)
+{
+    const auto request = must(payments::readWithdrawalRequest(
+        "{" + moneyOf(amount, account) + R"(,"destination":{"token":"ba_1"},"reference":")" + reference
+        + R"(","provider":")" + gatewayName() + R"(","accountId":)" + account.id + "}"));
+    return submit({.merchantId = account.merchant->id,
+                   .key = newKey(),
+                   .request = request,
+                   .hash = payments::withdrawalHash(request)},
+                  {.kind = OperationKind::Withdrawal, .account = &account, .label = reference, .requested = amount});
+}
+
+Item* World::followUp(const payments::FollowUp& request, Item item)
+{
+    const auto target = must(db::runBatch(m_books.engine, sql::payments::target, {request.arguments()}));
+    const auto resolved = request.resolve(target, 0);
+    const auto* submission = std::get_if<operations::Submission>(&resolved);
+    return submission ? submit(*submission, std::move(item)) : nullptr;
+}
+
+bool World::claim(const OperationPtr& operation)
 {
     m_tekil.context.inFlight.add(operation);
     const bool isClaimed = m_tekil.run<operations::ClaimStep>(operation) == operations::Stage::Accept;
     m_tekil.context.inFlight.remove(*operation);
-    if (!isClaimed)
-        return;
-    item.id = operation->id;
-    item.requested = operation->request().amount.minor();
-    Item& added = m_provider.add(std::move(item));
-    note("merchant: " + added.name + " " + std::to_string(added.requested) + " for "
-         + (added.payment ? added.payment->name : added.label) + (added.isManual ? ", manual" : "")
-         + (added.account == m_accounts[0] ? "" : ", second account"));
-    m_requests.push_back({operation});
-    m_calls.push_back({.item = &added});
-    continueCall(m_calls.size() - 1);
+    return isClaimed;
 }
 
-void World::transfer()
+Item* World::submit(operations::Submission submission, Item item)
 {
-    const int from = m_dice.below(2);
-    const auto amount = m_dice.oneOf<std::int64_t>({1'000, 6'000});
+    const OperationPtr operation = newOperation(std::move(submission));
+    if (!claim(operation))
+        return nullptr;
+    item.id = operation->id;
+    Item& added = m_provider.add(std::move(item));
+    note("merchant: " + added.name + " " + std::to_string(added.requested) + " for "
+         + (added.payment ? added.payment->name : added.label) + (added.isManual ? ", manual" : "") + ", "
+         + added.account->name);
+    m_requests.push_back({operation});
+    m_calls.push_back({.item = &added});
+    return &added;
+}
+
+bool World::transfer(Account& from, Account& to, std::int64_t amount)
+{
     const std::string key = newKey();
-    if (m_tekil.transfer(key, key, m_accounts[from], m_accounts[1 - from], decimalFromMinor(amount, 2)).status != 201)
-        return;
-    note("merchant: transfer of " + std::to_string(amount) + " from account " + std::to_string(from + 1));
-    checkLeaving(m_accounts[from], amount);
-    m_transferred[m_accounts[from]] -= amount;
-    m_transferred[m_accounts[1 - from]] += amount;
+    const auto request = must(payments::readTransferRequest("{" + moneyOf(amount, from) + R"(,"reference":")" + key
+                                                            + R"(","fromAccountId":)" + from.id + R"(,"toAccountId":)"
+                                                            + to.id + "}"));
+    if (m_tekil.transferAll({{from.merchant->id, key, request}}).front().status != 201)
+        return false;
+    note("merchant: transfer of " + std::to_string(amount) + " from " + from.name + " to " + to.name);
+    checkLeaving(from, amount);
+    from.transferred -= amount;
+    to.transferred += amount;
+    return true;
+}
+
+// A payment from a wallet calls no provider.
+bool World::purchase(Account& wallet, Account& collection, std::int64_t amount)
+{
+    const std::string key = newKey();
+    const OperationPtr operation = newOperation(paymentOf(wallet, key,
+                                                          moneyOf(amount, wallet) + R"(,"invoiceId":")" + key
+                                                              + R"(","provider":")" + Installation::kWalletProvider
+                                                              + R"(","accountId":)" + wallet.id));
+    m_tekil.accepted(operation);
+    if (m_tekil.stateOf(*operation) == "Processing") {
+        operation->outcome = operations::Outcome::of({.proof = providers::Proof::Captured});
+        m_tekil.run<operations::FinishStep>(operation);
+    }
+    m_tekil.context.inFlight.remove(*operation);
+    if (m_tekil.stateOf(*operation) != "Completed")
+        return false;
+    note("merchant: purchase of " + std::to_string(amount) + " from " + wallet.name);
+    wallet.transferred -= amount;
+    collection.transferred += amount;
+    return true;
 }
 
 // A checkout's key follows its payment, so only its effect is checked.
@@ -86,7 +142,7 @@ void World::repeatRequest()
         return;
     Request& request = m_requests[m_dice.below(m_requests.size())];
     const Item& item = *m_provider.find(request.operation->id.text());
-    if (value("select 1 from tekil.operation where operation_id = " + idOf(item)).empty())
+    if (m_tekil.value("select 1 from tekil.operation where operation_id = $1", {item.id.text()}).empty())
         return; // a refusal frees the key
     operations::Response response;
     operations::Submission again = request.operation->submission();

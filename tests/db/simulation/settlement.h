@@ -1,83 +1,95 @@
-// One seed of the money's way from a sale to the bank. The model keeps its own sums, and reads none of Tekil's.
+// The model's way from a sale to the bank: the provider's balance, its payouts, the bank account, and their files.
 #pragma once
 
-#include "tests/db/accounting/card_shop.h"
-#include "tests/db/simulation/model.h"
+#include "tests/db/simulation/provider.h"
+
+#include <map>
 
 namespace tekil::test::simulation {
 
+// Day 0 of every seed is the same Monday.
+std::string dateOf(int day);
+
+// The provider reports card money, a gateway reports withdrawals, and the bank writes statements.
+enum class Issuer : std::uint8_t { Cards, Gateway, Bank };
+
+struct Line {
+    enum class Kind : std::uint8_t {
+        Movement, // of an item
+        Reserve,
+        Fee,
+        TopUp,
+        Loan,
+        OtherTraffic,
+        Payout,
+        PayoutFailure,
+        Deposit, // of a payout
+        Unrelated
+    };
+
+    Issuer issuer = Issuer::Cards;
+    Kind kind = Kind::Movement;
+    std::string category = {}; // the issuer's word for it
+    std::string reference = {};
+    std::int64_t gross = 0, fee = 0;
+    std::string currency = kLira;
+    Item* item = nullptr;
+    std::int64_t itemAmount = 0; // the gross amount in the item's currency
+    const Line* payout = nullptr; // of a deposit or a failure
+    int availableOn = 0;
+
+    std::string id = {};
+    int number = 0, day = 0;
+    int imports = 0; // the files that list it, and that Tekil has imported and not voided
+    bool wasImported = false;
+
+    bool isImported() const { return imports > 0; }
+    bool isSale() const { return category == "charge" && item != nullptr; }
+    std::int64_t net() const { return gross - fee; }
+};
+
+struct File {
+    Issuer issuer = Issuer::Cards;
+    std::vector<Line*> lines = {};
+    std::string id = {}; // Tekil's
+
+    std::string content() const;
+};
+
 class Settlement {
 public:
-    Settlement(Treasury& tekil, std::uint64_t seed);
-    void run(); // throws a Violation
-    const std::string& steps() const { return m_steps; }
-
-private:
-    struct Merchant {
-        CardShop shop;
-        std::int64_t balance = 0; // of both accounts, less debts
-        std::int64_t mostSettled = 0; // by the files that Tekil has got, less withdrawals
-    };
-    struct Sale {
-        Merchant* merchant = nullptr;
-        OperationPtr operation = {};
-        std::int64_t refundable = 0;
-    };
-    struct Line {
-        std::string text;
-        Merchant* merchant = nullptr;
-        std::int64_t settles = 0;
-    };
-    struct File {
-        bool isStatement = false;
-        std::vector<Line*> lines = {};
-        std::string id = {};
-    };
-
-    void step();
-    void note(const std::string& step) { m_steps += step + "\n"; }
-    Merchant& anyMerchant() { return m_merchants[m_dice.below(m_merchants.size())]; }
-    CardShop& first() { return m_merchants[0].shop; }
-    std::string newReference(const std::string& prefix)
+    Settlement(const Business& business, Provider& provider, Dice& dice)
+        : m_business(business), m_provider(provider), m_dice(dice)
     {
-        return prefix + first().name + std::to_string(1'000 + ++m_references);
     }
 
-    // Merchants.
-    void sell();
-    void refund();
-    void withdraw();
-    // The provider and the bank.
-    Line& list(const BalanceRow& row);
-    void print(std::int64_t minor, const std::string& text);
+    // Adds lines for each item's movements that have none, with this chance.
+    void listItems(int percent);
     void moveWithoutPayment();
-    void payOut();
-    void endPayout();
-    void writeFile(bool isStatement);
-    // Tekil.
-    void deliver();
-    void voidFile();
-    void runJob();
-    std::map<std::string, std::int64_t> systemBalances();
-    void check();
+    void payOut(); // everything that is available
+    void endPayout(); // the oldest one arrives or fails
+    bool hasMoneyToPayOut() const;
+    void writeFile(Issuer issuer);
 
-    ShopBooks& m_books;
-    Dice m_dice;
-    const int m_setup = m_dice.below(3);
-    const bool m_isOwnShop = m_setup == 1, m_isPlatform = m_setup == 2, m_isShared = m_dice.percent(50);
-    const bool m_isLimitedShop; // an own shop that may withdraw only settled money
-    bool m_hasWithdrawn = false;
-    const std::string m_bank = m_isOwnShop ? "merchant_bank" : "bank";
-    std::deque<Merchant> m_merchants;
-    std::vector<Sale> m_sales;
-    std::deque<Line> m_lines;
-    std::array<std::vector<Line*>, 2> m_unlisted; // of the provider and of the bank
-    std::vector<File> m_underWay, m_imported;
-    std::vector<BalanceRow> m_inTransit;
-    std::map<std::string, std::int64_t> m_expected; // by purpose, with debits positive
-    std::int64_t m_available = 0, m_reserve = 0, m_foreign = 0; // at the provider
-    std::string m_steps;
-    int m_references = 0;
+    std::deque<Line> lines;
+    std::vector<File> underWay;
+    int today = 0;
+
+private:
+    Line& add(Line line);
+    void addMovement(Item& item, Line line);
+    void listCardItem(Item& item);
+    void listDispute(Item& dispute);
+    void listWithdrawal(Item& withdrawal);
+    std::int64_t available(const std::string& currency) const;
+    std::string newReference(const std::string& prefix) const;
+
+    const Business& m_business;
+    Provider& m_provider;
+    Dice& m_dice;
+    std::map<Issuer, std::vector<Line*>> m_nextFile;
+    std::deque<const Line*> m_inTransit;
+    std::int64_t m_reserve = 0;
 };
 
 } // namespace tekil::test::simulation

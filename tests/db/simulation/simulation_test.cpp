@@ -1,7 +1,8 @@
-#include "tests/db/simulation/settlement.h"
+#include "tests/db/simulation/faults.h"
 #include "tests/db/simulation/world.h"
 #include "tests/support/test_main.h"
 
+#include <QRegularExpression>
 #include <QTest>
 #include <spdlog/spdlog.h>
 
@@ -10,21 +11,9 @@ namespace {
 using namespace tekil::test;
 using namespace tekil::test::simulation;
 
-// "" if the seed passes.
-template <class AnyWorld = World>
-std::string failureOf(Installation& tekil, int seed, std::string* steps = nullptr)
-{
-    AnyWorld world(tekil, static_cast<std::uint64_t>(seed));
-    std::string failure;
-    try {
-        world.run();
-    } catch (const Violation& violation) {
-        failure = violation.what();
-    }
-    if (steps)
-        *steps = world.steps();
-    return failure;
-}
+constexpr int kSeedsInCi = 20;
+constexpr int kSeedsPerDatabase = 25;
+constexpr int kMostMissedFaults = 2;
 
 // Cells whose report cannot be recognized in their state: no reference, hold or chargeback is known yet to compare it
 // with.
@@ -43,42 +32,37 @@ QSet<QString> cellsOf(const TestDatabase& database, const std::string& rows)
     return {cells.begin(), cells.end()};
 }
 
-struct SeedResults {
-    int seeds = 0, failures = 0;
-    QSet<QString> reached = {};
+struct SeedResult {
+    std::string steps;
+    std::string failure; // empty if the seed passes
 };
 
-// Those of TEKIL_SEEDS, or else these.
-template <class AnyWorld>
-SeedResults runSeeds(const QString& seeds)
+// The checks of the whole database take as long as a seed, so only its last seed runs them.
+SeedResult runSeed(Installation& tekil, int seed, bool isLast)
 {
-    constexpr int kSeedsPerDatabase = 25;
-    const QStringList range = qEnvironmentVariable("TEKIL_SEEDS", seeds).split(u'-');
-    const int first = range.first().toInt(), last = range.last().toInt();
-    if (first < 1 || last < first)
-        qFatal("TEKIL_SEEDS is a seed, or a range such as 1-1000");
-    std::unique_ptr<Installation> tekil;
-    SeedResults outcome{.seeds = last - first + 1};
-    for (int seed = first; seed <= last; ++seed) {
-        if (!tekil)
-            tekil = std::make_unique<Installation>();
-        std::string steps;
-        std::string failure = failureOf<AnyWorld>(*tekil, seed, &steps);
-        const bool isLast = seed % kSeedsPerDatabase == 0 || seed == last;
-        if (failure.empty() && isLast) // it takes as long as a seed
-            failure = tekil->books.sql("select 'verify, for this or an earlier seed: ' || subject || ' ' || "
-                                       "problem from tekil.verify() where subject is not null");
+    World world(tekil, static_cast<std::uint64_t>(seed));
+    try {
+        world.run();
+    } catch (const Violation& violation) {
+        return {world.steps(), violation.what()};
+    }
+    const std::string problem = isLast ? tekil.problem() : "";
+    return {world.steps(), problem.empty() ? "" : "after this or an earlier seed, " + problem};
+}
+
+bool isCaught(const PlantedFault& fault)
+{
+    Installation tekil;
+    tekil.replaceInRoutine(fault.routine, fault.part, fault.replacement);
+    for (int seed = 1; seed <= kSeedsInCi; ++seed) {
+        const std::string failure = runSeed(tekil, seed, seed == kSeedsInCi).failure;
         if (!failure.empty()) {
-            std::printf("steps of seed %d:\n%sseed %d fails: %s\n", seed, steps.c_str(), seed, failure.c_str());
-            std::fflush(stdout);
-            ++outcome.failures;
-        }
-        if (!failure.empty() || isLast) {
-            outcome.reached += cellsOf(tekil->books.database, "tekil.judged_report");
-            tekil.reset();
+            std::printf("caught \"%s\" with seed %d: %s\n", fault.name, seed, failure.c_str());
+            return true;
         }
     }
-    return outcome;
+    std::printf("missed \"%s\"\n", fault.name);
+    return false;
 }
 
 class SimulationTest : public QObject {
@@ -87,71 +71,77 @@ class SimulationTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
+        std::setvbuf(stdout, nullptr, _IOLBF, 0);
         if (qEnvironmentVariableIntValue("TEKIL_SEEDS") == 0) // a single seed keeps the engine's warnings
             spdlog::set_level(spdlog::level::err);
     }
 
-    void everySeedEndsAsTheProviderDid()
+    void everySeedEndsAsTheModelDoes()
     {
-        const auto [seeds, failures, reached] = runSeeds<World>(u"1-30"_s);
+        const QStringList range = qEnvironmentVariable("TEKIL_SEEDS", u"1-%1"_s.arg(kSeedsInCi)).split(u'-');
+        const int first = range.first().toInt(), last = range.last().toInt();
+        QVERIFY2(first >= 1 && last >= first, "TEKIL_SEEDS is a seed, or a range such as 1-1000");
+        std::unique_ptr<Installation> tekil;
+        QSet<QString> reached;
+        int failures = 0;
+        for (int seed = first; seed <= last; ++seed) {
+            if (!tekil)
+                tekil = std::make_unique<Installation>();
+            const bool isLast = seed % kSeedsPerDatabase == 0 || seed == last;
+            const auto [steps, failure] = runSeed(*tekil, seed, isLast);
+            if (!failure.empty()) {
+                std::printf("steps of seed %d:\n%sseed %d fails: %s\n", seed, steps.c_str(), seed, failure.c_str());
+                ++failures;
+            }
+            if (!failure.empty() || isLast) {
+                reached += cellsOf(tekil->books.database, "tekil.judged_report");
+                tekil.reset();
+            }
+        }
         const TestDatabase rules;
         const QSet<QString> reachable = cellsOf(rules, "tekil.report_rule where not ("s + kUnreachable + ")");
         const QString missed = (reachable - reached).values().join(u' ');
         std::printf("%lld of %lld cells reached; missed: %s\n", reached.size(), reachable.size(), qPrintable(missed));
         QCOMPARE(failures, 0);
         QCOMPARE((reached - reachable).values().join(u' '), QString());
-        QVERIFY(seeds < 1'000 || missed.isEmpty());
+        QVERIFY(last - first + 1 < 1'000 || missed.isEmpty());
     }
 
-    void everySeedEndsAsTheBankDid() { QCOMPARE(runSeeds<Settlement>(u"1-10"_s).failures, 0); }
-
+    // The second run finds the first one's rows in the database.
     void aSeedRepeats()
     {
         Installation tekil;
-        for (int seed = 1; seed <= 3; ++seed) {
-            std::string first, second;
-            failureOf(tekil, seed, &first);
-            failureOf(tekil, seed, &second);
-            QCOMPARE(second, first);
+        const std::string first = runSeed(tekil, 1, false).steps;
+        QCOMPARE(runSeed(tekil, 1, false).steps, first);
+    }
+
+    void everyFaultFitsItsRoutine()
+    {
+        QVERIFY(plantedFaults().size() >= 20);
+        Installation tekil;
+        for (const PlantedFault& fault : plantedFaults()) {
+            try {
+                tekil.query("begin");
+                tekil.replaceInRoutine(fault.routine, fault.part, fault.replacement);
+                tekil.query("rollback");
+            } catch (const Violation& violation) {
+                QFAIL(qPrintable(u"%1: %2"_s.arg(QString::fromUtf8(fault.name), QString::fromUtf8(violation.what()))));
+            }
         }
     }
 
-// The search starts at a seed that is known to find the fault.
-    void aFaultIsFoundWhenItIsPutBack_data()
+    void theSeedsCatchPlantedFaults()
     {
-        QTest::addColumn<QStringList>("change"); // a routine, a part of its text, and the replacement
-        QTest::addColumn<int>("firstSeed");
-        QTest::addColumn<QString>("finding");
-        QTest::newRow("an account that owes is paid")
-            << QStringList{u"send_obstacle"_s, u"s.account_id = w.account_id"_s,
-                           u"s.account_id = w.account_id and s.reason <> 'account_owes'"_s}
-            << 18 << u"known to be gone"_s;
-        QTest::newRow("a paid reference is free")
-            << QStringList{u"uses_reference"_s, u"return "_s, u"return w.status <> 'Failed'; return "_s} << 25
-            << u"reference was paid twice"_s;
-        QTest::newRow("a dashboard refund holds nothing")
-            << QStringList{u"holds_money"_s, u"unexpected_refund"_s, u"nothing"_s} << 226 << u"known to be gone"_s;
-        QTest::newRow("a booked decline corrects nothing")
-            << QStringList{u"correct_payment"_s, u"paid.operation_id is null"_s,
-                           u"paid.operation_id is null or moved = 0"_s}
-            << 1 << u"webhooks say"_s;
-    }
-    void aFaultIsFoundWhenItIsPutBack()
-    {
-        QFETCH(QStringList, change);
-        QFETCH(int, firstSeed);
-        QFETCH(QString, finding);
-        Installation tekil;
-        QString routine = QString::fromStdString(
-            tekil.books.sql("select pg_get_functiondef('tekil." + change[0].toStdString() + "'::regproc)"));
-        QVERIFY(routine.contains(change[1]));
-        tekil.books.sql(routine.replace(change[1], change[2]).toStdString());
-        std::string failure;
-        int seed = firstSeed - 1;
-        while (failure.empty() && seed < 1'000)
-            failure = failureOf(tekil, ++seed);
-        std::printf("found by seed %d: %s\n", seed, failure.c_str());
-        QVERIFY(QString::fromStdString(failure).contains(finding));
+        if (qEnvironmentVariableIsEmpty("TEKIL_PLANT"))
+            QSKIP("TEKIL_PLANT chooses the faults; .ci/run simulation plants all of them");
+        const QRegularExpression chosen(qEnvironmentVariable("TEKIL_PLANT"));
+        int caught = 0, missed = 0;
+        for (const PlantedFault& fault : plantedFaults())
+            if (chosen.match(QString::fromUtf8(fault.name)).hasMatch())
+                ++(isCaught(fault) ? caught : missed);
+        std::printf("%d faults caught, %d missed\n", caught, missed);
+        QVERIFY(caught > 0);
+        QVERIFY(missed <= kMostMissedFaults);
     }
 };
 

@@ -1,4 +1,4 @@
-#include "tests/db/simulation/model.h"
+#include "tests/db/simulation/provider.h"
 
 #include "core/base/clock.h"
 #include "core/base/json.h"
@@ -48,13 +48,29 @@ Item& Provider::add(Item item)
     return items.emplace_back(std::move(item));
 }
 
-Item* Provider::find(std::string_view id)
+Item* Provider::find(std::string_view idOrReference)
 {
-    const auto found = std::ranges::find_if(items, [&](const Item& item) { return item.id.text() == id; });
+    const auto found = std::ranges::find_if(
+        items, [&](const Item& item) { return item.id.text() == idOrReference || referenceOf(item) == idOrReference; });
     return found == items.end() ? nullptr : &*found;
 }
 
-Report Provider::report(Item& item, const State& state, const std::string& suffix)
+std::string Provider::movementsOf(const Item& dispute) const
+{
+    const std::string& currency = dispute.account->currency;
+    std::string list;
+    for (const Movement& movement : dispute.movements)
+        list += (list.empty() ? "" : ",")
+                + JsonWriter()
+                      .member("id", movement.id)
+                      .member("amount", decimalFromMinor(m_business.settledAmount(movement.amount, currency), 2))
+                      .member("fee", decimalFromMinor(movement.fee, 2))
+                      .member("currency", m_business.settledCurrency(currency))
+                      .take();
+    return "[" + list + "]";
+}
+
+Report Provider::report(Item& item, const State& state, const std::string& suffix, std::int64_t fee)
 {
     constexpr std::int64_t kHourUs = 3'600'000'000;
     const auto number = std::ssize(m_reports);
@@ -62,16 +78,18 @@ Report Provider::report(Item& item, const State& state, const std::string& suffi
     JsonWriter json;
     json.member("eventId", std::to_string(number))
         .member("status", state.status == "executed" ? successOf(item.kind) : state.status);
-    json.member("amount", decimalFromMinor(state.amount, 2)).member("currency", "TRY");
+    const std::int64_t amount = item.source == Item::Source::Dispute ? item.requested : state.amount;
+    json.member("amount", decimalFromMinor(amount, 2)).member("currency", item.account->currency);
     if (item.source == Item::Source::Dispute) {
         json.member("operationId", item.payment->id.text()).member("disputeReference", item.name);
         if (state.status == "disputed")
             json.member("evidenceDueAt", rfc3339(nextMonth + (number * kHourUs)));
-        if (item.movements)
-            json.raw("movements", "[" + *item.movements + "]");
+        if (item.listsMovements)
+            json.raw("movements", movementsOf(item));
+        else if (fee != 0)
+            json.member("fee", decimalFromMinor(fee, 2));
     } else {
-        json.member("operationId", item.id.text())
-            .member("providerReference", name + "-" + (item.isStep() ? item.payment->name : item.name) + suffix);
+        json.member("operationId", item.id.text()).member("providerReference", referenceOf(item) + suffix);
     }
     if (item.source == Item::Source::Dashboard)
         json.member("originalOperationId", item.payment->id.text());
@@ -81,21 +99,25 @@ Report Provider::report(Item& item, const State& state, const std::string& suffi
         json.member("authorizedUntil", rfc3339(nextMonth + (number * kHourUs)));
     Item& charged = item.kind == Capture ? *item.payment : item;
     charged.mostReported = std::max(charged.mostReported, state.amount);
-    return m_reports.emplace_back(&item, state, suffix == "-again", suffix == "-earlier", json.take());
+    return m_reports.emplace_back(&item, state, suffix == "-again", suffix == "-earlier", json.take(), fee != 0);
+}
+
+// Returns the fee: the first chargeback costs it, and the first win may return it.
+std::int64_t Provider::move(Item& dispute, std::int64_t amount)
+{
+    const std::size_t earlier = dispute.movements.size();
+    const std::int64_t fee = earlier == 0 ? dispute.fee : earlier == 1 && dispute.returnsFee ? -dispute.fee : 0;
+    dispute.movements.push_back({"txn_" + referenceOf(dispute) + "-" + std::to_string(earlier), amount, fee});
+    return fee;
 }
 
 void Provider::change(Item& item, const std::string& status, std::int64_t amount)
 {
     const std::int64_t before = item.moved();
     item.truth = {status, amount > 0 ? amount : item.requested};
-    if (item.movements && item.moved() != before)
-        *item.movements += (item.movements->empty() ? "" : ",")
-                           + JsonWriter()
-                                 .member("id", std::to_string(m_reports.size()))
-                                 .member("amount", decimalFromMinor(before - item.moved(), 2))
-                                 .member("currency", "TRY")
-                                 .take();
-    events.push_back(describe(item));
+    const bool movesMoney = item.source == Item::Source::Dispute && item.moved() != before;
+    const std::int64_t fee = movesMoney ? move(item, before - item.moved()) : 0;
+    events.push_back(report(item, item.truth, {}, fee));
     for (Item& step : items) // a capture is its payment's charge
         if (step.payment == &item && step.kind == Capture && step.truth.status == "executed"
             && step.truth != item.truth)
@@ -123,6 +145,7 @@ Report Provider::underOtherReference(Item& item, const std::string& status, std:
 {
     item.mayReturn = item.mayReturn && status != "executed";
     item.hadOtherReference = (item.isStep() ? *item.payment : item).hadOtherReference = true;
+    item.owner().isDoubted = true;
     return report(item, {status, amount > 0 ? amount : item.requested}, "-earlier");
 }
 
@@ -150,7 +173,7 @@ void Provider::advance(Item& item)
         decideStep(item);
     else if (status == "pending" && !isCalm && m_dice.percent(25))
         change(item, "declined");
-    else if (status == "pending" && item.kind == Withdrawal && item.mayReturn && m_dice.percent(10))
+    else if (status == "pending" && item.kind == Withdrawal && item.mayReturn && !isCalm && m_dice.percent(10))
         change(item, "returned");
     else if (status == "pending" && item.kind == Checkout)
         change(item, "awaiting_customer");
@@ -162,8 +185,10 @@ void Provider::advance(Item& item)
     else if (status == "dispute_inquiry")
         change(item, m_dice.oneOf<std::string>(
                          {"disputed", "disputed", "dispute_inquiry_closed", "dispute_inquiry_closed", "dispute_won"}));
-    else if (status == "disputed")
-        change(item, m_dice.percent(60) ? "dispute_won" : "dispute_lost");
+    else if (status == "disputed" && m_dice.percent(60))
+        change(item, "dispute_won");
+    else if (status == "disputed") // a little may come back, such as an adjustment for the exchange rate
+        change(item, "dispute_lost", item.listsMovements && m_dice.percent(50) ? item.requested - 125 : 0);
 }
 
 std::int64_t Provider::otherAmount(const Item& item)
@@ -177,14 +202,16 @@ void Provider::revise(Item& item)
     const std::string status = item.truth.status;
     if (item.isFrozen || item.isStep())
         return;
-    const bool keepsAmount = item.isListed || item.source != Item::Source::Tekil || m_dice.percent(70);
+    if (item.source != Item::Source::Dispute)
+        item.owner().isDoubted = true;
+    const bool keepsAmount = item.isListed() || item.source != Item::Source::Tekil || m_dice.percent(70);
     if ((status == "executed" || status == "declined") && item.kind == Withdrawal && item.mayReturn
         && item.truth.amount == item.requested && m_dice.percent(35))
         change(item, "returned");
     else if (status == "executed" && keepsAmount)
         change(item, startsStages(item.kind) && m_dice.percent(30) ? "canceled" : "declined");
     else if (status == "executed"
-             || (!item.isListed && item.source == Item::Source::Tekil
+             || (!item.isListed() && item.source == Item::Source::Tekil
                  && (status == "declined" || status == "expired" || status == "canceled")))
         change(item, "executed", keepsAmount ? 0 : otherAmount(item));
     else if (status == "dispute_lost")
@@ -201,35 +228,45 @@ void Provider::duplicate(Item& item)
         return;
     if (startsStages(item.kind) && !item.isKnown())
         return; // its page or hold has the same reference here, so Tekil would take the two for one
-    item.isDuplicated = item.isFrozen = true;
+    item.isDuplicated = item.isFrozen = item.owner().isDoubted = true;
     events.push_back(report(item, item.truth, "-again"));
 }
 
 void Provider::refundInDashboard(Item& payment)
 {
     if (payment.isPayment() && payment.moved() > 0 && !payment.isFrozen)
-        change(add({.kind = Refund,
-                    .source = Item::Source::Dashboard,
-                    .id = Uuid::next(),
-                    .payment = &payment,
-                    .requested = m_dice.percent(50) ? payment.moved() : 1'000}),
-               "executed");
+        refundPartInDashboard(payment, m_dice.percent(50) ? payment.moved() : 1'000);
+}
+
+void Provider::refundPartInDashboard(Item& payment, std::int64_t amount)
+{
+    change(add({.kind = Refund,
+                .source = Item::Source::Dashboard,
+                .id = Uuid::next(),
+                .payment = &payment,
+                .requested = amount}),
+           "executed");
 }
 
 void Provider::dispute(Item& payment)
 {
-    if (payment.isPayment() && payment.moved() > 0 && !payment.isFrozen
-        && !any([&](const Item& each) { return each.payment == &payment && each.source == Item::Source::Dispute; }))
-        change(add({.source = Item::Source::Dispute,
-                    .id = Uuid::next(),
-                    .payment = &payment,
-                    .requested = m_dice.percent(70) ? payment.moved() : 1'000,
-                    .movements = m_dice.percent(25) ? std::optional(std::string()) : std::nullopt}),
-               m_dice.percent(40) ? "dispute_inquiry" : "disputed");
+    if (!payment.isPayment() || payment.moved() == 0 || payment.isFrozen
+        || any([&](const Item& each) { return each.payment == &payment && each.source == Item::Source::Dispute; }))
+        return;
+    Item& dispute = add({.source = Item::Source::Dispute,
+                         .id = Uuid::next(),
+                         .payment = &payment,
+                         .requested = m_dice.percent(70) ? payment.moved() : 1'000,
+                         // A plain event cannot state a fee in another currency than the payment's.
+                         .listsMovements = m_dice.percent(25) || m_business.isConverted(payment.account->currency),
+                         .fee = m_dice.percent(70) ? 1'500 : 0,
+                         .returnsFee = m_dice.percent(60)});
+    change(dispute, m_dice.percent(isCalm ? 15 : 40) ? "dispute_inquiry" : "disputed");
 }
 
 Report Provider::misreport(Item& item)
 {
+    item.owner().isDoubted = true;
     if (item.source == Item::Source::Dispute)
         return report(item, {m_dice.oneOf<std::string>({"dispute_inquiry", "dispute_inquiry_closed",
                                                         item.moved() > 0 ? "disputed" : item.truth.status}),
@@ -252,7 +289,7 @@ Report Provider::misreport(Item& item)
         statuses.emplace_back("awaiting_customer");
     const std::string status = m_dice.oneOf(statuses);
     if ((status != "executed" || (item.wasExecutionTold && (item.truth.status != "returned" || item.isKnown())))
-        && !item.owner().isDuplicated && !item.isDuplicated && !item.isListed && m_dice.percent(30))
+        && !item.owner().isDuplicated && !item.isDuplicated && !item.isListed() && m_dice.percent(30))
         return underOtherReference(item, status);
     return report(item, {status, status == "executed" && m_dice.percent(60) ? otherAmount(item) : item.requested});
 }
@@ -265,33 +302,6 @@ void Provider::resendUnknown()
         if (item.isDuplicated && !item.isDuplicateTold)
             events.push_back(report(item, item.truth, "-again"));
     }
-}
-
-std::string Provider::settle()
-{
-    std::string rows;
-    std::int64_t count = 0, sum = 0;
-    const auto list = [&](const Item& item, const std::string& type, std::int64_t amount) {
-        rows += type + "," + name + "-" + item.name + "," + item.id.text() + ",," + decimalFromMinor(amount, 2)
-                + ",TRY,2026-03-05T14:07:09Z\n";
-        ++count;
-        sum += amount;
-    };
-    for (Item& item : items) {
-        const bool isReturned = item.truth.status == "returned";
-        if (item.source != Item::Source::Tekil || item.isFrozen || item.hadOtherReference
-            || (item.moved() == 0 && !isReturned) || m_dice.percent(30))
-            continue;
-        if (!std::exchange(item.isListed, true))
-            list(item, item.isPayment() ? "charge" : std::string(nameOf(item.kind)),
-                 item.truth.amount * (item.isPayment() ? 1 : -1));
-        if (isReturned && !std::exchange(item.isReturnListed, true))
-            list(item, "withdrawal_return", item.truth.amount);
-    }
-    return rows.empty()
-               ? rows
-               : "type,provider_reference,operation_id,merchant_reference,amount,currency,booked_at\n" + rows
-                     + "trailer,2026-03-05," + std::to_string(count) + ",," + decimalFromMinor(sum, 2) + ",TRY,\n";
 }
 
 void Provider::delivered(const Report& report)

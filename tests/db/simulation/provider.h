@@ -3,36 +3,26 @@
 
 #include "core/base/operation_kind.h"
 #include "core/base/uuid.h"
+#include "tests/db/simulation/business.h"
 
 #include <deque>
 #include <optional>
-#include <random>
 #include <string>
 #include <vector>
 
 namespace tekil::test::simulation {
-
-// The same numbers with every standard library, which its distributions do not promise.
-class Dice {
-public:
-    explicit Dice(std::uint64_t seed) : m_engine(seed) {}
-    int below(std::size_t count) { return static_cast<int>(m_engine() % count); }
-    bool percent(int chance) { return below(100) < chance; }
-    template <class T>
-    T oneOf(const std::vector<T>& values)
-    {
-        return values.empty() ? T() : values[below(values.size())];
-    }
-
-private:
-    std::mt19937_64 m_engine;
-};
 
 // A status of the provider protocol, except that "executed" stands for each kind's success. Empty: never received.
 struct State {
     std::string status = {};
     std::int64_t amount = 0;
     bool operator==(const State&) const = default;
+};
+
+// Money that a dispute took or, if positive, returned. The fee is in the currency in which the provider settles.
+struct Movement {
+    std::string id;
+    std::int64_t amount = 0, fee = 0;
 };
 
 // An operation, a refund from the provider's dashboard, or a dispute.
@@ -43,9 +33,11 @@ struct Item {
     Source source = Source::Tekil;
     Uuid id = {};
     Item* payment = nullptr; // of a step, a refund or a dispute
-    std::string account = {}, label = {}; // the invoice or the withdrawal's reference
+    Account* account = nullptr;
+    std::string label = {}; // the invoice or the withdrawal's reference
     std::int64_t requested = 0;
     bool isManual = false;
+    bool omitsAmount = false; // a refund of all that is left
 
     std::string name = {};
     State truth = {};
@@ -56,14 +48,26 @@ struct Item {
          wasOpeningTold = false;
     bool wasExecutionTold = false;
     bool mayReturn = true; // a return would cancel a false report of a second payment
-    std::optional<std::string> movements = {}; // of a dispute whose events list them, as Stripe's do
-    bool isListed = false, isReturnListed = false;
     bool isFrozen = false; // it is not revised any more
+    bool isDoubted = false; // of a payment: it or one of its parts was revised, misreported or resolved by operators
+    bool isExtraRefund = false; // operators return an extra charge with it
+    bool awaitsApproval = false;
 
+    std::vector<Movement> movements = {}; // of a dispute
+    bool listsMovements = false; // in its events, as Stripe does
+    std::int64_t fee = 0;
+    bool returnsFee = false;
+
+    int lines = 0; // in settlement files
+    bool hasVoid = false; // of a payment: a line lists its failure
+    bool isOnStatement = false;
+
+    bool isListed() const { return lines > 0; }
     bool isPayment() const { return !payment && kind != OperationKind::Withdrawal; }
     bool isStep() const { return kind == OperationKind::Capture || kind == OperationKind::Cancellation; }
     bool isKnown() const { return told == truth; }
     const Item& owner() const { return payment ? *payment : *this; }
+    Item& owner() { return payment ? *payment : *this; }
     std::int64_t moved() const; // without a duplicate
     std::int64_t net() const; // with it; positive if the provider received money
 };
@@ -73,22 +77,20 @@ struct Report {
     State state = {};
     bool isDuplicate = false, hasOtherReference = false;
     std::string body = {};
+    bool hasFee = false; // no later event repeats the fee, so the provider retries this one until it arrives
 };
 
 class Provider {
 public:
-    explicit Provider(Dice& dice) : m_dice(dice) {}
+    Provider(const Business& business, Dice& dice) : m_business(business), m_dice(dice) {}
 
     Item& add(Item item);
-    Item* find(std::string_view id);
+    Item* find(std::string_view idOrReference);
+    std::string referenceOf(const Item& item) const { return name + "-" + (item.isStep() ? item.owner() : item).name; }
     template <class Predicate>
     Item* any(Predicate fits)
     {
-        std::vector<Item*> found;
-        for (Item& item : items)
-            if (fits(item))
-                found.push_back(&item);
-        return m_dice.oneOf(found);
+        return m_dice.any(items, fits);
     }
 
     // Often the same as last time, so that one item gets a long history.
@@ -101,11 +103,11 @@ public:
     void revise(Item& item);
     void duplicate(Item& item);
     void refundInDashboard(Item& payment);
+    void refundPartInDashboard(Item& payment, std::int64_t amount);
     void dispute(Item& payment);
+    void change(Item& item, const std::string& status, std::int64_t amount = 0);
     void resendUnknown();
     Report misreport(Item& item); // a state that the item is not in
-    // A settlement file of some movements that no file has listed; empty if there are none.
-    std::string settle();
 
     static void delivered(const Report& report);
     // Whether operators find a report of this provider confirmed in its dashboard.
@@ -118,12 +120,14 @@ public:
     Item* focus = nullptr;
 
 private:
-    Report report(Item& item, const State& state, const std::string& suffix = {});
-    void change(Item& item, const std::string& status, std::int64_t amount = 0);
+    Report report(Item& item, const State& state, const std::string& suffix = {}, std::int64_t fee = 0);
+    std::string movementsOf(const Item& dispute) const;
+    std::int64_t move(Item& dispute, std::int64_t amount);
     Report underOtherReference(Item& item, const std::string& status, std::int64_t amount = 0);
     void decideStep(Item& step);
     std::int64_t otherAmount(const Item& item);
 
+    const Business& m_business;
     Dice& m_dice;
     const int m_promptness = m_dice.oneOf<int>({40, 85}); // the chance of a final response
     std::vector<Report> m_reports;
