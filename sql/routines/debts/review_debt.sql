@@ -17,7 +17,11 @@ declare
 begin
     if at_risk <= 0 then
         update tekil.debt d set is_covered = true, case_due_at = next_review where d.account_id = account;
-        delete from tekil.debt_cause c where c.account_id = account and not c.is_written_off;
+        -- Such a debt may last forever, so its causes must not pile up. A dispute stays, because its win can come much later.
+        delete from tekil.debt_cause c
+         where c.account_id = account and not c.is_written_off
+           and not exists (select from jsonb_object_keys(c.amounts) k
+                            where exists (select from tekil.dispute d where d.operation_id = k::uuid offset 0));
         update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp()
          where c.kind = 'debt' and c.subject = subject and c.state = 'open';
         return;

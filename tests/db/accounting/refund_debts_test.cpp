@@ -1,5 +1,5 @@
 // Which refunds may leave a debt, and which debts get a case.
-#include "tests/db/accounting/card_shop.h"
+#include "tests/db/accounting/shop_events.h"
 #include "tests/support/test_main.h"
 
 #include <QJsonArray>
@@ -104,6 +104,25 @@ private Q_SLOTS:
         QCOMPARE(shop.books.openCases() + shop.books.failedChecks(), ""s);
         QVERIFY(shop.transfer(shop.wallet, shop.collection, 50'000));
         QCOMPARE(shop.balance(), "0.00 0.00 0.00"s);
+    }
+
+    void aDisputeThatWalletsCoveredStillReversesItsWriteOff()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.beOwnShop();
+        const std::array sales{shop.sell("a", 10'000), shop.sell("b", 10'000)};
+        shop.report(
+            {{"charge", 10'000, 0, "pi_a"}, {"charge", 10'000, 0, "pi_b"}, {"payout", -20'000, 0, "po_550010"}});
+        shop.sell("top-up", 50'000, R"(,"creditAccountId":)" + shop.wallet);
+        dispute(shop, sales[0], "disputed");
+        passDays(shop, 1);
+        shop.report({{"charge", 50'000, 0, "pi_top-up"}, {"payout", -50'000, 0, "po_550011"}});
+        dispute(shop, sales[1], "disputed");
+        QCOMPARE(shop.books.act("write_off", shop.books.caseOf("debt")), "executed"s);
+        for (const OperationPtr& sale : sales)
+            dispute(shop, sale, "dispute_won");
+        QCOMPARE(shop.balance() + shop.books.failedChecks(), "0.00 500.00 0.00"s);
     }
 
     void onlyTheDebtBeyondTheWalletsIsWrittenOff()
