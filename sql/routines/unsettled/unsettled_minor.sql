@@ -21,14 +21,25 @@ begin
             select substr(x.item_subject, 9)::uuid as operation_id, x.item_kind as kind, x.currency,
                    sum(x.amount_minor) as amount_minor
               from tekil.journal_line x where x.item_subject like 'payment/%' group by 1, 2, 3),
+        -- A refund or a case has reserved this much of a payment, so it is missing from the available money already.
+        reserved as (
+            select r.operation_id, r.amount_minor from tekil.refund r
+             where r.status in ('Processing', 'Unknown') and r.charge_reference is null
+            union all
+            select c.operation_id, h.wanted_minor from tekil.case_hold h join tekil.reconciliation_case c using (case_id)
+             where c.kind in ('late_decline', 'unexpected_refund') and c.line_id is null),
         unreported as (
-            select sum(i.amount_minor + coalesce(j.amount_minor, 0)) as amount_minor
-              from item i left join journal j using (operation_id, kind, currency)
-             where i.currency = of_currency and i.account_id is not null and i.kind <> 'unmatched_line'
-               and i.provider_id <> all (direct)
-               and (i.merchant_id = merchant or exists (select from tekil.merchant_account g
-                                                         where g.merchant_id = merchant and g.account_id = i.account_id))
-             group by i.operation_id),
+            select sum(p.amount_minor) as amount_minor
+              from (select i.operation_id, i.amount_minor + coalesce(j.amount_minor, 0)
+                      from item i left join journal j using (operation_id, kind, currency)
+                     where i.currency = of_currency and i.account_id is not null and i.kind <> 'unmatched_line'
+                       and i.provider_id <> all (direct)
+                       and (i.merchant_id = merchant
+                            or exists (select from tekil.merchant_account g
+                                        where g.merchant_id = merchant and g.account_id = i.account_id))
+                    union all
+                    select r.operation_id, -r.amount_minor from reserved r) p (operation_id, amount_minor)
+             group by p.operation_id),
         not_yet_due as (
             select sum(u.amount_minor) as amount_minor
               from tekil.unsettled_line u

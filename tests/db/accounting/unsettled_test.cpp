@@ -1,5 +1,5 @@
 // Card money can be withdrawn once the provider has made it available.
-#include "tests/db/accounting/card_shop.h"
+#include "tests/db/accounting/shop_events.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -102,6 +102,33 @@ private Q_SLOTS:
         QCOMPARE(shop.withdraw(withdrawableMinor + 1, shop.wallet), "Failed");
         if (withdrawableMinor > 0)
             QCOMPARE(shop.withdraw(withdrawableMinor, shop.wallet), "Completed");
+    }
+
+    void reservedUnsettledMoneyIsDeductedOnce_data() // NOLINT(readability-identifier-naming): QTest's name
+    {
+        QTest::addColumn<QString>("cause");
+        for (const char* cause : {"a pending refund", "a refund in the panel", "a decline"})
+            QTest::newRow(cause) << QString::fromLatin1(cause);
+    }
+    void reservedUnsettledMoneyIsDeductedOnce()
+    {
+        const QFETCH(QString, cause);
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        shop.sell("settled", 10'000);
+        shop.report({{"charge", 10'000, 0, "pi_settled"}});
+        const OperationPtr sale = shop.sell("a", 30'000);
+        if (cause == u"a pending refund")
+            tekil.accepted(tekil.followUp({shop.id, "refund", sale->id, payments::RefundRequest()}));
+        else if (cause == u"a refund in the panel")
+            applyEvent(shop, acknowledge(shop, panelRefundOf(sale, "re_1", "300.00"), sale->id));
+        else
+            shop.books.end(sale->id, 0, {.proof = "declined", .reference = "pi_a", .asked = true}, {});
+        QCOMPARE(shop.balance(), "100.00 0.00 100.00");
+        shop.sell("b", 5'000);
+        QCOMPARE(shop.withdraw(10'001), "Failed");
+        QCOMPARE(shop.withdraw(10'000), "Completed");
     }
 
     void aLowerLimitStopsOnlyTheNewestWithdrawalsThatDoNotFit()
