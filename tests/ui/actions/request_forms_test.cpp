@@ -132,6 +132,24 @@ private Q_SLOTS:
         QVERIFY2(rows.join(u' ').endsWith(u"600.00>0.00 0.00>634.50"), qPrintable(rows.join(u' ')));
     }
 
+    void aDebitBeyondTheBalanceIsShownAsADebt()
+    {
+        const QJsonObject effect = jsonOf(uR"({"currency":"TRY","exponent":2,"warnings":["creates_debt"],
+            "entries":[{"accountId":8,"amountMinor":10000,"currency":"TRY"},
+                       {"accountId":9,"amountMinor":-10000,"currency":"TRY"}],
+            "balances":[{"accountId":8,"availableMinor":-50000,"reservedMinor":0,"mayOverdraw":true},
+                        {"accountId":9,"availableMinor":3700,"reservedMinor":0,"mayOverdraw":false}]})"_s);
+        RequestHead head;
+        head.kind = u"book_difference"_s;
+        head.amount = Amount{10'000, 2, u"TRY"_s};
+        QStringList rows;
+        for (const ChangeRow& row : viewOf(effect, head).changes)
+            if (row.label == u"Debt" || row.label == u"Posted")
+                rows << row.label + u' ' + row.cells.join(u'>');
+        QCOMPARE(rows.size(), 3);
+        QCOMPARE(rows.mid(1), (QStringList{u"Debt 0.00>63.00"_s, u"Posted 37.00>0.00"_s}));
+    }
+
     void theFormSaysWhenNobodyCanApprove()
     {
         m_console->sql("update tekil.action_limit set value = 1 where measure = 'may_decide_up_to'");

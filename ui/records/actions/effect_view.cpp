@@ -439,6 +439,7 @@ private:
     void accountRows()
     {
         const QJsonArray balances = m_effect.value(u"balances"_s).toArray();
+        const bool createsDebt = m_effect.value(u"warnings"_s).toArray().contains(u"creates_debt"_s);
         for (const QJsonValue one : balances) {
             const QJsonObject balance = one.toObject();
             const std::int64_t id = int64Of(balance.value(u"accountId"_s));
@@ -459,9 +460,21 @@ private:
             const std::int64_t owed = balance[u"owedMinor"].toInteger(); // a credit repays it at once
             const std::int64_t repaid = std::clamp<std::int64_t>(steps.back().first - steps.back().second, 0, owed);
             steps.back().first -= repaid;
-            if (repaid > 0)
-                m_view.changes << ChangeRow{
-                    Words::tr("Debt"), QStringList(steps.size() - 1, money(owed)) << money(owed - repaid), false, true};
+            std::vector<std::int64_t> debts(steps.size(), owed);
+            debts.back() -= repaid;
+            if (createsDebt && !balance[u"mayOverdraw"].toBool()) { // what the account lacks is advanced to it
+                for (int step = 0; step < steps.size(); ++step) {
+                    auto& [all, kept] = steps[step];
+                    debts[step] += std::max<std::int64_t>(kept - all, 0);
+                    all = std::max(all, kept);
+                }
+            }
+            if (debts.back() != owed) {
+                QStringList cells;
+                for (const std::int64_t debt : debts)
+                    cells << money(debt);
+                m_view.changes << ChangeRow{Words::tr("Debt"), cells, false, true};
+            }
             QStringList posted, held, free;
             for (const auto& [all, kept] : steps) {
                 posted << money(all);

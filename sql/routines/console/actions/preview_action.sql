@@ -41,7 +41,7 @@ begin
                             order by o.login collate "C"),
         'balances', (select coalesce(jsonb_agg(jsonb_build_object('accountId', a.account_id,
                             'accountName', case when console.reads_customers() then a.owner_name end,
-                            'availableMinor', b.available_minor, 'reservedMinor', b.reserved_minor,
+                            'availableMinor', b.available_minor, 'reservedMinor', b.reserved_minor, 'mayOverdraw', a.may_overdraw,
                             'currency', a.currency, 'owedMinor', coalesce((select d.owed_minor from tekil.debt d where d.account_id = a.account_id), 0)) order by a.account_id), '[]')
                        from tekil.account a
                       cross join lateral (select x.* from tekil.account_balance x where x.account_id = a.account_id offset 0) b
