@@ -79,6 +79,27 @@ private Q_SLOTS:
         QCOMPARE(shop.status(payment) + " " + shop.books.cases() + shop.books.complaints(), expected);
     }
 
+    void aMatchedLineIsComparedWithALaterPartialCapture_data() // NOLINT(readability-identifier-naming): QTest's name
+    {
+        QTest::addColumn<QString>("state");
+        for (const char* state : {"hold", "authorized page", "hold, unknown cancellation"})
+            QTest::newRow(state) << QString::fromLatin1(state);
+    }
+    void aMatchedLineIsComparedWithALaterPartialCapture()
+    {
+        const QFETCH(QString, state);
+        ListeningShop shop;
+        const OperationPtr payment = shop.paymentIn(state);
+        shop.books.importLines({{"HOLD", payment->id.text(), 10'000}});
+        JsonWriter event;
+        event.member("operationId", payment->id.text()).member("status", "captured");
+        shop.deliver(event.member("providerReference", "HOLD").member("amount", "80").member("currency", "TRY").take());
+        shop.books.apply();
+        QCOMPARE(shop.books.sql("select max(captured_minor) from tekil.payment") + " " + shop.books.cases()
+                     + shop.books.complaints(),
+                 "8000 amount_mismatch"s);
+    }
+
     void aLineOutlastsInquiriesThatShowNothing()
     {
         StagedShop shop;

@@ -1,4 +1,4 @@
--- needs: settlement/consequences/close_offset_cases recovery/ask_for_aliases settlement/files/settlement_count settlement/matching/pair_refunds settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/judge_lines settlement/consequences/judge_absences settlement/consequences/complete_charged settlement/consequences/lock_for_ends settlement/consequences/end_by_evidence settlement/payouts/take_back_deposits settlement/consequences/end_consequences settlement/matching/propose_payments cases/open_subject_cases cases/close_given_back disputes/follow_disputes settlement/withdrawals/apply_withdrawal_line
+-- needs: settlement/matching/reverse_outdated_matches settlement/consequences/close_offset_cases recovery/ask_for_aliases settlement/files/settlement_count settlement/matching/pair_refunds settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/judge_lines settlement/consequences/judge_absences settlement/consequences/complete_charged settlement/consequences/lock_for_ends settlement/consequences/end_by_evidence settlement/payouts/take_back_deposits settlement/consequences/end_consequences settlement/matching/propose_payments cases/open_subject_cases cases/close_given_back disputes/follow_disputes settlement/withdrawals/apply_withdrawal_line
 -- Applies what follows from settlement files: one batch of what is due, of one file or of all, in one transaction. Each is
 -- judged from its payment as it now is, and its own row says that it is done, so it happens once, whoever does it and
 -- however often it is begun. Returns what it came to, in numbers.
@@ -31,6 +31,7 @@ begin
     if cardinality(taken) = 0 then
         return;
     end if;
+    perform tekil.reverse_outdated_matches(of_lines);
     -- Payments go on while a file waits: what did not fit when it came may fit now.
     loose := array(select c.line_id from tekil.settlement_consequence c
                     where c.consequence_id = any (taken) and c.tries > 0 and c.line_id is not null and not c.is_corrected
