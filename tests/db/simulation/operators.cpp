@@ -168,7 +168,7 @@ void World::workCase(const Case& open, bool givesUp)
             }
     } else if ((kind == "late_capture" || kind == "duplicate_charge") && m_dice.percent(25)
                && act({.kind = "refund_charge", .object = open.id}, subject)) {
-        owner->isFrozen = true;
+        owner->isFrozen = owner->isDoubted = true;
     } else if (act({.kind = "book_difference", .object = open.id}, subject)) {
         m_provider.focus = m_provider.any(
             [&](const Item& each) { return kind.starts_with("refund") ? each.payment == owner : &each == owner; });

@@ -52,9 +52,11 @@ void Settlement::listCardItem(Item& item)
     } else if (item.lines == 0 && item.moved() > 0) {
         addMovement(item, {.category = "refund", .itemAmount = -item.moved()});
     } else if (item.lines == 1 && item.moved() == 0) {
+        const std::int64_t listed = std::ranges::find(lines, &item, &Line::item)->itemAmount;
+        if (item.isPayment() && listed != item.requested)
+            return; // operators may have dismissed the difference, and would then book only its return
         item.hasVoid = item.isPayment();
-        addMovement(item, {.category = item.isPayment() ? "charge_failure" : "refund_failure",
-                           .itemAmount = -std::ranges::find(lines, &item, &Line::item)->itemAmount});
+        addMovement(item, {.category = item.isPayment() ? "charge_failure" : "refund_failure", .itemAmount = -listed});
     }
 }
 
