@@ -17,7 +17,8 @@ void World::runEpisodes()
                                                                       {2, [this] { refundInDashboard(); }},
                                                                       {2, [this] { revise(); }},
                                                                       {2, [this] { overdraw(); }},
-                                                                      {1, [this] { disputeBeforeApproval(); }},
+                                                                      {2, [this] { disputeBeforeApproval(); }},
+                                                                      {1, [this] { returnWithdrawal(); }},
                                                                       {4, [this] { report(); }},
                                                                       {2, [this] { payOut(); }},
                                                                       {1, [this] { voidAndImportAgain(); }}};
@@ -178,12 +179,21 @@ void World::overdraw()
 // A withdrawal is checked again when it is approved.
 void World::disputeBeforeApproval()
 {
+    const auto needsApproval = [this](const Account& each) {
+        return m_limits.withdrawable(each).least > kApprovalThreshold;
+    };
     Item& payment = anyPlainPayment();
-    Account& account = *m_dice.any(m_business.accounts,
-                                   [&](const Account& each) { return each.isSiblingOf(*payment.account); });
-    const std::int64_t amount = m_limits.withdrawable(account).least;
-    if (amount <= kApprovalThreshold)
+    if (!payment.isListed()) { // only the loss of settled money lowers the limit
+        report();
+        audit();
+    }
+    Account* payer = m_dice.any(m_business.accounts, [&](const Account& each) {
+        return each.isSiblingOf(*payment.account) && needsApproval(each);
+    });
+    if (!payer)
         return;
+    Account& account = *payer;
+    const std::int64_t amount = m_limits.withdrawable(account).least;
     const Item* withdrawal = withdraw(account, amount, newKey());
     endCalls();
     m_provider.dispute(payment);
@@ -196,6 +206,20 @@ void World::disputeBeforeApproval()
     const bool isPaid = withdrawal && withdrawal->moved() > 0;
     require(isPaid ? amount <= limit.most : amount > limit.least,
             "an approved withdrawal was "s + (isPaid ? "paid" : "stopped") + " at a limit of " + limit.text());
+}
+
+// A return credits the account without an operator.
+void World::returnWithdrawal()
+{
+    Item* withdrawal = m_provider.any([](const Item& each) {
+        return each.kind == OperationKind::Withdrawal && each.truth.status == "executed" && each.mayReturn
+               && !each.isDoubted && !each.isFrozen;
+    });
+    if (!withdrawal)
+        return;
+    withdrawal->isDoubted = true;
+    m_provider.change(*withdrawal, "returned");
+    catchUp();
 }
 
 void World::report()

@@ -69,6 +69,7 @@ private:
     void revise();
     void overdraw();
     void disputeBeforeApproval();
+    void returnWithdrawal();
     void report();
     void payOut();
     void voidAndImportAgain();
