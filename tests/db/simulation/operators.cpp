@@ -152,6 +152,8 @@ void World::workCase(const Case& open, bool givesUp)
     }
     Item* owner = ownerOf(open.id);
     require(owner != nullptr, "a case " + kind + " is about nothing");
+    if (kind == "late_capture") // the payment stays Failed, so only the provider can refund it
+        owner->isDoubted = true;
     const std::string subject = kind + " of " + owner->name;
     if (kind == "suspense") {
         if (givesUp)
