@@ -26,7 +26,12 @@ begin
       left join tekil.refund f on f.refund_id = r.about
      cross join lateral (select c.kind = 'refund_contradicted' and tekil.is_second_refund(f, r.reference, r.facts) as is_second offset 0) s
      cross join lateral (
-           select not s.is_second and f.status = 'Completed' and (r.line_id is null or (r.amount_minor, r.currency) = (f.amount_minor, f.currency)) as fails_whole,
+           -- A line of another amount returns only that amount, unless the whole refund is known to have failed.
+           select not s.is_second and f.status = 'Completed' and (f.reversed_at is not null or exists (
+                      select from named o
+                       where o.about = f.refund_id and o.is_failure
+                         and not (c.kind = 'refund_contradicted' and tekil.is_second_refund(f, o.reference, o.facts))
+                         and (o.line_id is null or (o.amount_minor, o.currency) = (f.amount_minor, f.currency)))) as fails_whole,
                   case when not s.is_second then 'late refund ' || f.refund_id
                        when r.line_id is null and r.reference is not null then concat_ws(' ', 'second refund', f.refund_id, r.reference)
                        else 'second ' || r.truth end as late_key) w
@@ -41,6 +46,10 @@ begin
            union all
            select 'amount ' || f.refund_id, 'adjustment', 0, f.currency, null -- a difference booked for it fails with it
             where r.is_failure and w.fails_whole
+           union all
+           select b.movement, 'adjustment', 0, b.currency, null from tekil.case_booking b -- the failure includes earlier returns
+            where r.is_failure and w.fails_whole
+              and b.operation_id = c.operation_id and b.movement like 'returned refund ' || f.refund_id || '%'
            union all
            select 'returned ' || r.truth, 'adjustment', r.amount_minor, r.currency, null
             where r.is_failure and w.fails_whole is not true and not s.is_second and coalesce(f.status, 'Completed') = 'Completed'

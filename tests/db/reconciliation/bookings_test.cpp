@@ -227,6 +227,36 @@ private Q_SLOTS:
         QCOMPARE(book(), "nothing to book"s);
     }
 
+    void aFailedRefundReturnsOnceWhateverItsLineSays_data()
+    {
+        QTest::addColumn<QString>("steps"); // e: the event, l: the line, b: operators book
+        QTest::addColumn<int>("lineMinor");
+        for (const char* steps : {"eblb", "lbeb", "elb", "leb"})
+            for (const int lineMinor : {5'000, 4'700})
+                QTest::addRow("%s %d", steps, lineMinor) << QString::fromUtf8(steps) << lineMinor;
+    }
+    void aFailedRefundReturnsOnceWhateverItsLineSays()
+    {
+        QFETCH(const QString, steps);
+        QFETCH(const int, lineMinor);
+        const Uuid id = Uuid::next();
+        m_desk->refundWhole(id, 5'000);
+        for (const QChar step : steps) {
+            if (step == u'e') {
+                m_desk->end(id, 0, {.proof = "declined"});
+            } else if (step == u'l') {
+                must(importInto(*m_desk,
+                                bankFile({{.reference = "BNK-1", .operation = id.text(), .amountMinor = lineMinor}})));
+                m_desk->sql("update tekil.settlement_line set kind = 'refund_reversal'");
+                apply();
+            } else {
+                book();
+            }
+        }
+        QCOMPARE(m_desk->sql("select sum(amount_minor) from tekil.case_booking"), "5000"s);
+        QCOMPARE(m_desk->givenBack() + openCases(), "0/0"s);
+    }
+
     void aPayerWhoSpentTheRefundOwesIt()
     {
         const Uuid id = Uuid::next();
