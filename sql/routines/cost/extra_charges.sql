@@ -30,8 +30,8 @@ begin
     charge as (
         select r.*, c.state, f.status as refund_status,
                exists (select from tekil.case_booking b where b.case_id = r.case_id) as is_posted,
-               n.refunded >= r.charged as has_refund_line, n.charged_back >= r.charged as is_charged_back,
-               n.refunded > 0 or n.charged_back > 0 as is_partly_returned,
+               n.refunded >= r.charged as has_refund_line, greatest(n.charged_back, e.taken) >= r.charged as is_charged_back,
+               n.refunded > 0 or n.charged_back > 0 or e.taken > 0 as is_partly_returned,
                array(select q.kind from tekil.action_request q
                       where q.operation_id = paid.operation_id and q.object_id = r.case_id::text and q.state = 'executed') as actions
           from report r
@@ -45,6 +45,14 @@ begin
                  and (r.reference is distinct from paid.provider_reference or extra_kind = 'late_capture' or l.kind in ('refund', 'void'))
                  and (select x.consequences from tekil.settlement_file x where x.file_id = l.file_id) <> 'held'
                  and not exists (select from tekil.told_elsewhere(l))) n
+          -- An event reports a dispute days before a file does. With several extra charges, it must name this one.
+          cross join lateral (
+              select coalesce(sum(d.taken_minor), 0) as taken from tekil.dispute d
+               where d.operation_id = paid.operation_id and d.merchant_id is null and d.currency = r.currency
+                 and ((select count(*) from report) = 1 or exists (
+                          select from tekil.dispute_report s
+                           where s.operation_id = paid.operation_id and s.reference is not distinct from d.reference
+                             and tekil.charge_reference(paid.operation_id, s.charge_reference) = r.reference))) e
           left join tekil.refund f on f.operation_id = paid.operation_id and tekil.charge_reference(f.operation_id, f.charge_reference) = r.reference
                                   and f.status <> 'Failed' and f.reversed_at is null
          -- A response and a line are the same charge if either lacks a reference.

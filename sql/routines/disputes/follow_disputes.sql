@@ -1,4 +1,4 @@
--- needs: disputes/contradicted_disputes holds/release_hold disputes/record_disputes disputes/post_disputes disputes/review_chargeback_cases disputes/follow_chargebacks
+-- needs: disputes/contradicted_disputes holds/release_hold disputes/record_disputes disputes/post_disputes disputes/review_chargeback_cases disputes/follow_chargebacks cost/review_refunds_due
 -- Brings the dispute records, postings, refund limits and cases of these payments in line with the evidence. It posts only
 -- differences, so it can run any number of times. It runs as the owner, so an engine cannot choose what is posted.
 create or replace function tekil.follow_disputes(payment_ids uuid[], instance uuid, posted_by text default null) returns void
@@ -20,6 +20,7 @@ begin
         perform tekil.post_disputes(paid, coalesce(posted_by, 'engine ' || instance));
         perform tekil.follow_chargebacks(array[paid.operation_id]);
         perform tekil.review_chargeback_cases(paid, instance);
+        perform tekil.review_refunds_due(paid.operation_id);
     end loop;
 end
 $$;

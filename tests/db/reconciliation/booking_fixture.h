@@ -82,6 +82,11 @@ protected:
                                      .member("amount", amount)
                                      .member("currency", "TRY")
                                      .take();
+        must(m_desk->engine.run(sql::events::unmatched, db::Params().add(store(body)).add(m_desk->instance)));
+    }
+    // Returns the event's id.
+    std::string store(const std::string& body)
+    {
         const Sha256 hash = sha256(body);
         must(m_desk->engine.run(sql::events::store, db::Params()
                                                         .add(std::vector{m_desk->provider})
@@ -89,9 +94,7 @@ protected:
                                                         .add(std::vector{body})
                                                         .addNull()
                                                         .addNull()));
-        must(m_desk->engine.run(
-            sql::events::unmatched,
-            db::Params().add(m_desk->sql("select max(event_id) from tekil.provider_event")).add(m_desk->instance)));
+        return m_desk->sql("select max(event_id) from tekil.provider_event");
     }
 
     void reset()

@@ -51,6 +51,32 @@ class ExtraChargesTest : public QObject, BookingFixture {
         m_desk->follow();
     }
     void chargeTwice() { settle({line("CAP-1", 35'100), line("CAP-2", 35'100)}); }
+    Uuid chargeAfterFailure()
+    {
+        const Wanted failed = m_desk->sent("2", 35'100);
+        m_desk->finish({.id = failed.id, .proof = "declined"});
+        m_desk->finish({.id = failed.id, .proof = "captured", .reference = "CAP-2"});
+        return failed.id;
+    }
+    void chargeBack(const std::string& reference)
+    {
+        must(importInto(*m_desk, bankFile({line(reference, -35'100)})));
+        m_desk->sql("set session_replication_role = replica; update tekil.settlement_line set kind = 'chargeback' "
+                    "where kind = 'refund'");
+        apply();
+    }
+    void dispute(Uuid payment, const std::string& status, const std::string& amount)
+    {
+        const std::string event = store(JsonWriter()
+                                            .member("operationId", payment.text())
+                                            .member("status", status)
+                                            .member("providerReference", "CAP-2")
+                                            .member("disputeReference", "DSP-1")
+                                            .member("amount", amount)
+                                            .member("currency", "TRY")
+                                            .take());
+        must(m_desk->engine.run(sql::events::dispute, db::Params().add(event).add(m_desk->instance)));
+    }
 
 private Q_SLOTS:
     void init() { reset(); }
@@ -182,13 +208,51 @@ private Q_SLOTS:
     {
         chargeTwice();
         book();
-        must(importInto(*m_desk, bankFile({line("CAP-2", -35'100)})));
-        m_desk->sql("set session_replication_role = replica; update tekil.settlement_line set kind = 'chargeback' "
-                    "where kind = 'refund'");
-        apply();
+        chargeBack("CAP-2");
         QCOMPARE(extras() + " " + obstacle() + " " + listed(), "CAP-2 charged_back object_state chargeback, suspense"s);
         QCOMPARE(book(), "suspense -35100, clearing 35100"s);
         QCOMPARE(cost() + listed(), "charged 35100, net 35100, refundable 35100"s);
+    }
+
+    void aDisputedExtraChargeIsNotRefundedAsWell_data()
+    {
+        QTest::addColumn<bool>("isLate"); // the charge of a Failed payment, or else a duplicate
+        QTest::addColumn<QString>("amount");
+        QTest::addColumn<QString>("expected");
+        for (const bool isLate : {false, true}) {
+            const char* kind = isLate ? "late_capture" : "duplicate_charge";
+            QTest::addRow("%s whole", kind) << isLate << u"351.00"_s << u"CAP-2 charged_back object_state"_s;
+            QTest::addRow("%s part", kind) << isLate << u"51.00"_s << u"CAP-2 due refund_at_provider"_s;
+        }
+    }
+    void aDisputedExtraChargeIsNotRefundedAsWell()
+    {
+        QFETCH(const bool, isLate);
+        QFETCH(const QString, amount);
+        QFETCH(const QString, expected);
+        const Uuid payment = isLate ? chargeAfterFailure() : m_desk->paid.id;
+        if (!isLate)
+            chargeTwice();
+        book();
+        const std::string isDue = "select is_refund_due::text from tekil.reconciliation_case where case_id = 1";
+        dispute(payment, "disputed", amount.toStdString());
+        book();
+        QCOMPARE(extras() + " " + obstacle(), expected.toStdString());
+        QCOMPARE(m_desk->sql(isDue), expected.contains(u" due "_s) ? "true"s : "false"s);
+
+        dispute(payment, "dispute_won", amount.toStdString());
+        book();
+        QCOMPARE(extras() + obstacle() + " " + m_desk->sql(isDue), "CAP-2 due true"s);
+    }
+
+    void aChargebackLineAfterItsBookingLeavesNoRefundDue()
+    {
+        chargeTwice();
+        book();
+        dispute(m_desk->paid.id, "disputed", "351.00");
+        book();
+        chargeBack("CAP-2");
+        QCOMPARE(extras() + listed(), "CAP-2 charged_back"s);
     }
 
     void earlierRefundsBlockOrWarn()
