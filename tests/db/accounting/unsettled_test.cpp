@@ -268,6 +268,22 @@ private Q_SLOTS:
         QCOMPARE(shop.books.sql(dollars) + shop.withdraw(10'001) + shop.withdraw(1, shop.wallet), "0FailedFailed");
     }
 
+    // The debit lowers what the provider holds, but not the shop's balance.
+    void norCanWhatItTookIntoSuspense()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.beOwnShop();
+        shop.set("merchant", shop.name, R"("settledOnly":true)");
+        shop.sell("a", 10'000);
+        shop.report({{"charge", 10'000, 0, "pi_a"}, {"refund", -1'000, 0, "re_unknown"}});
+        QCOMPARE(shop.books.act("book_difference", shop.books.caseOf("unexpected_refund")), "executed");
+        QCOMPARE(shop.books.openCases(), "suspense 1000");
+        QCOMPARE(shop.withdraw(1), "Failed");
+        shop.report({{"payout", -9'000, 0, "po_550014"}});
+        QCOMPARE(shop.withdraw(1), "Failed");
+    }
+
     void aReserveIsSharedBySales()
     {
         Treasury tekil;
