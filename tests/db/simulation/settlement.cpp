@@ -111,6 +111,17 @@ void Settlement::listItems(int percent)
     }
 }
 
+// Once a file lists a second withdrawal, a bare "won" may be a repeat of the first win. Only a line can then end it.
+void Settlement::listRestOfRepeatedDisputes()
+{
+    for (Item& item : m_provider.items) {
+        if (item.lines > 2 && item.lines < std::ssize(item.movements) && !item.listsMovements) {
+            listDispute(item);
+            writeFile(Issuer::Cards);
+        }
+    }
+}
+
 void Settlement::moveWithoutPayment()
 {
     using enum Line::Kind;

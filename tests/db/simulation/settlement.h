@@ -65,6 +65,7 @@ public:
 
     // Adds lines for each item's movements that have none, with this chance.
     void listItems(int percent);
+    void listRestOfRepeatedDisputes();
     void moveWithoutPayment();
     void payOut(); // everything that is available
     void endPayout(); // the oldest one arrives or fails

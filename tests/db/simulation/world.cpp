@@ -39,6 +39,7 @@ void World::calmDown()
             m_provider.resendUnknown();
         for (const Report& report : std::exchange(m_provider.events, {}))
             deliver(report);
+        m_settlement.listRestOfRepeatedDisputes();
         importFiles();
         if (m_steps.size() > before)
             continue;
