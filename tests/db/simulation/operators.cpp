@@ -155,11 +155,13 @@ void World::workCase(const Case& open, bool givesUp)
     if (kind == "late_capture") // the payment stays Failed, so only the provider can refund it
         owner->isDoubted = true;
     const std::string subject = kind + " of " + owner->name;
+    if (kind == "late_authorization" || kind == "cancellation_mismatch") {
+        act({.kind = "close_case", .object = open.id}, subject);
+        return;
+    }
     if (kind == "suspense") {
         if (givesUp)
             act(withAccount({.kind = "move_suspense", .object = open.id}, *owner->account), subject);
-    } else if (kind == "late_authorization" || kind == "cancellation_mismatch") {
-        act({.kind = "close_case", .object = open.id}, subject);
     } else if (!isConfirmed(open, *owner)) {
         if (!act({.kind = "close_case", .object = open.id, .reasonCode = "report_wrong"}, subject))
             return;
