@@ -33,7 +33,7 @@ begin
             select row (c.id, case when resolution is not null then 'resolution' when c.subject = 'Payment' then 'charge'
                                    when c.subject = 'Refund' then 'reversal' else 'withdrawal' end,
                         case when c.subject <> 'Withdrawal' then c.owner_id end, null, posted_by)::tekil.transaction_row
-              from unnest(ended) c where c.becomes = 'Completed'),
+              from unnest(ended) c where c.becomes = 'Completed' and (c.facts ? 'chargeReference') is not true),
             coalesce(resolution, tekil.final_effects(ended)), moment);
     end if;
     if 'withdrawal' = any (kinds) then

@@ -1,4 +1,5 @@
 // What a payment cost its customer, and the refund of a charge that was one too many.
+#include "core/operations/finish_step.h"
 #include "tests/db/reconciliation/booking_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -253,6 +254,35 @@ private Q_SLOTS:
         book();
         chargeBack("CAP-2");
         QCOMPARE(extras() + listed(), "CAP-2 charged_back"s);
+    }
+
+    void itsRefundEndsInABatchWithAnother_data()
+    {
+        QTest::addColumn<bool>("isLate");
+        QTest::newRow("duplicate_charge") << false;
+        QTest::newRow("late_capture") << true;
+    }
+    void itsRefundEndsInABatchWithAnother()
+    {
+        QFETCH(const bool, isLate);
+        if (isLate)
+            chargeAfterFailure();
+        else
+            chargeTwice();
+        std::vector<db::Arguments> batch;
+        const auto succeed = [&](Uuid refund) {
+            const auto outcome = operations::Outcome::of(
+                {.proof = providers::Proof::Captured, .reference = "RF-" + refund.text(), .httpStatus = 200});
+            batch.push_back(operations::argumentsOf({refund, m_desk->send(refund), outcome, {.number = 1}, {}},
+                                                    m_desk->instance, {}));
+        };
+        const Uuid extra = startRefund(), ordinary = Uuid::next();
+        succeed(extra);
+        QCOMPARE(RefundBooks::startWith(m_desk->engine, ordinary, m_desk->pay("3", 700).id, 700), "started"s);
+        succeed(ordinary);
+        QVERIFY(db::runBatch(m_desk->engine, sql::operations::finish, batch));
+        m_desk->follow();
+        QCOMPARE(extras() + " " + m_desk->refundStatus(ordinary) + " " + suspense(), "CAP-2 refunded Completed 0"s);
     }
 
     void earlierRefundsBlockOrWarn()
