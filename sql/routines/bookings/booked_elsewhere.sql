@@ -16,9 +16,17 @@ begin
         return 0;
     end if;
     select -sum(b.amount_minor) filter (where b.movement = decline),
-           -sum(b.amount_minor) filter (where l.kind = 'void' and not tekil.is_duplicate(payment, l.provider_ref))
+           -sum(b.amount_minor) filter (where v.is_void and r.reversed_at is null and not tekil.is_duplicate(payment, v.reference))
       into declined, voided
-      from tekil.case_booking b left join tekil.settlement_line l on l.line_id = b.line_id
+      from tekil.case_booking b
+      left join tekil.refund r on r.refund_id = b.refund_id
+      -- A voided file loses its lines, but its bookings and their facts stay.
+      left join lateral (
+          select true, l.provider_ref from tekil.settlement_line l where l.line_id = b.line_id and l.kind = 'void'
+          union all
+          select true, f.facts ->> 'providerReference' from tekil.reconciliation_case_fact f
+           where f.case_id = b.case_id and f.is_voided and f.facts @> jsonb_build_object('kind', 'void', 'lineId', b.line_id)
+          limit 1) v (is_void, reference) on true
      where b.operation_id = payment and b.currency = m.currency;
     return least(-m.amount_minor, greatest(0, case when is_void then declined else voided end));
 end

@@ -247,21 +247,24 @@ private Q_SLOTS:
         QCOMPARE(standing(), "0 suspense 3000"s);
     }
 
-    // s is the sale's line, e the decline's event and l the void line. E and L book their cases, and x closes the
-    // decline's as wrong.
+    // s is the sale's line, e the decline's event and l the void line. E and L book their cases, x closes the
+    // decline's as wrong, v voids the last file, and M books the refund that is then missing.
     void aDeclineAndItsVoidLineTakeTheMoneyOnce_data()
     {
         QTest::addColumn<QString>("steps");
-        for (const char* steps : {"seEl", "selE", "sleE", "eslE", "slLe", "selxL", "slexL"})
+        for (const char* steps :
+             {"seEl", "selE", "sleE", "eslE", "slLe", "slLvle", "slLvel", "slLvMeE", "selxL", "slexL"})
             QTest::newRow(steps) << QString::fromLatin1(steps);
     }
     void aDeclineAndItsVoidLineTakeTheMoneyOnce()
     {
         QFETCH(QString, steps);
         pay();
+        const std::string saleRow = ShopBooks::row(++m_rows, "charge", m_payment, 10'000);
+        const std::string voidRow = ShopBooks::row(++m_rows, "charge_failure", m_payment, -10'000);
         for (const QChar step : steps) {
             if (step == u's') {
-                m_shop->report(ShopBooks::row(++m_rows, "charge", m_payment, 10'000));
+                m_shop->report(saleRow);
                 continue;
             }
             if (step == u'E' && steps.endsWith(u"lE")) // only the decline fails the payment
@@ -269,12 +272,17 @@ private Q_SLOTS:
             if (step == u'e')
                 m_shop->end(m_payment.id, 0, {.proof = "declined", .reference = "pi_A", .asked = true}, {});
             else if (step == u'l')
-                m_shop->report(ShopBooks::row(++m_rows, "charge_failure", m_payment, -10'000));
+                m_shop->report(voidRow);
+            else if (step == u'M')
+                QCOMPARE(book("missing_refund"), "executed"s);
+            else if (step == u'v')
+                QCOMPARE(m_shop->act("void_settlement", m_shop->sql("select max(file_id) from tekil.settlement_file")),
+                         "executed"s);
             else if (step == u'x')
                 QCOMPARE(m_shop->act("close_case", m_shop->caseOf("late_decline")), "executed"s);
             else
                 QCOMPARE(book(step == u'E' ? "late_decline" : "unexpected_refund"), "executed"s);
-            QVERIFY2(standing().starts_with("0 "), standing().c_str());
+            QVERIFY2(standing().starts_with(step == u'M' ? "10000" : "0 "), standing().c_str());
         }
         QCOMPARE(standing() + m_shop->system(), "0 clearing -50000"s);
     }
