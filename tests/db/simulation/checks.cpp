@@ -41,6 +41,7 @@ void World::checkWebhooks()
 {
     std::map<std::string, std::int64_t> believed;
     std::set<std::string> failed;
+    std::map<std::string, std::int64_t> voided; // by payment: a void that precedes its decline is booked as a refund
     for (const Row& row :
          m_tekil.query("select m.kind, coalesce(m.body, (select t.response from tekil.payment_text t where "
                        "t.operation_id = m.operation_id)), m.operation_id "
@@ -61,6 +62,8 @@ void World::checkWebhooks()
             believed[id] = data.textOf("status") == "Completed"
                                ? minor(data.textOf(data.find("chargedAmount") ? "chargedAmount" : "amount"))
                                : 0;
+        if (row[0].starts_with("Refund") && !m_provider.find(id))
+            voided[row[2]] = believed[id];
         if (row[0] == "PaymentFailed" || row[0] == "PaymentCanceled")
             failed.insert(id);
     }
@@ -76,7 +79,8 @@ void World::checkWebhooks()
             continue;
         const std::int64_t seen = believed[item.source == Item::Source::Dispute ? item.name : item.id.text()];
         const std::int64_t moved = item.kind == OperationKind::Withdrawal ? -item.net() : item.moved();
-        require(seen == moved || (item.isDuplicated && seen == 2 * moved)
+        require(seen == moved || (item.hasVoid && seen - voided[item.id.text()] == moved)
+                    || (item.isDuplicated && seen == 2 * moved)
                     || (item.isPayment() && seen == item.requested && moved > seen),
                 "webhooks say " + std::to_string(seen) + " instead of " + std::to_string(moved) + " for " + item.name);
     }

@@ -202,6 +202,10 @@ void Provider::revise(Item& item)
     const std::string status = item.truth.status;
     if (item.isFrozen || item.isStep())
         return;
+    // Operators would dismiss its listed charge, and could then not book the refund.
+    if (item.isListed() && !item.wasExecutionTold
+        && any([&](const Item& each) { return each.payment == &item && each.source == Item::Source::Dashboard; }))
+        return;
     if (item.source != Item::Source::Dispute)
         item.owner().isDoubted = true;
     const bool keepsAmount = item.isListed() || item.source != Item::Source::Tekil || m_dice.percent(70);

@@ -73,6 +73,8 @@ void World::setUp()
                     R"("feesPaidBy":"merchant")"s + (m_business.isOwnShop() ? R"(,"payoutsTo":"merchant")" : ""));
     if (m_business.hasOtherTraffic)
         changeSetup("provider", m_provider.name, R"("otherTraffic":"expected")");
+    // Without it, a report that precedes the first payment would not be posted.
+    m_tekil.query("select tekil.system_account('clearing', $1, $2)", {kLira, m_cardsId});
     m_openingBalances = systemBalances();
 }
 
