@@ -485,8 +485,8 @@ private Q_SLOTS:
         QCOMPARE(entry(0, u"debit"_s), u"349.00"_s);
         detail()->ledger()->select(detail()->entries()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(detail()->legs()->isVisible(), kWait);
-        QVERIFY(detail()->legs()->accessibleDescription().contains(u"101 C-20418 −349.00 TRY"_s));
-        QVERIFY(detail()->legs()->accessibleDescription().contains(u"shop collection 349.00 TRY"_s));
+        QVERIFY(detail()->legs()->accessibleDescription().contains(u"101 C-20418 debit 349.00 TRY"_s));
+        QVERIFY(detail()->legs()->accessibleDescription().contains(u"shop collection credit 349.00 TRY"_s));
         QVERIFY(detail()->paymentButton()->isVisible());
         // The other side, and from there back.
         QTest::mouseClick(detail()->otherButton(), Qt::LeftButton);

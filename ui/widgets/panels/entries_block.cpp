@@ -16,6 +16,16 @@ namespace {
 
 constexpr int kLeastName = 56; // less of an owner's name tells nobody apart
 
+QString sideOf(const EntryLine& line)
+{
+    return line.amount.minor < 0 ? EntriesBlock::tr("debit") : EntriesBlock::tr("credit");
+}
+
+QString unsignedText(const Amount& amount)
+{
+    return formatter().amount(amount.minor, amount.exponent).remove(u'−');
+}
+
 } // namespace
 
 EntriesBlock::EntriesBlock(QWidget* parent) : QWidget(parent)
@@ -31,43 +41,52 @@ void EntriesBlock::setEntries(const QVector<EntryLine>& lines, const QString& no
     m_note = note;
     QStringList words;
     for (const EntryLine& line : lines)
-        words << line.account + QChar(u' ') + line.name + QChar(u' ')
-                     + formatter().money(line.amount.minor, line.amount.exponent, line.amount.currency);
+        words << QStringList{line.account, line.name, sideOf(line), unsignedText(line.amount), line.amount.currency}
+                     .join(u' ');
     setAccessibleName(tr("Entries"));
     setAccessibleDescription(words.join(QStringView(u"; ")));
     updateGeometry();
     update();
 }
 
-AmountSums EntriesBlock::sums() const
+QVector<std::pair<QString, Amount>> EntriesBlock::totals() const
 {
-    AmountSums sums;
-    for (const EntryLine& line : m_lines)
-        sums.add(line.amount);
-    return sums;
+    AmountSums net, credits;
+    for (const EntryLine& line : m_lines) {
+        net.add(line.amount);
+        credits.add({std::max<std::int64_t>(line.amount.minor, 0), line.amount.exponent, line.amount.currency});
+    }
+    QVector<std::pair<QString, Amount>> totals;
+    const auto differences = net.amounts(), sides = credits.amounts();
+    for (const Amount& difference : differences) {
+        const auto side = std::ranges::find(sides, difference.currency, &Amount::currency);
+        totals << (difference.minor == 0 && side != sides.end() ? std::pair(tr("each"), *side)
+                                                                : std::pair(tr("off by"), difference));
+    }
+    return totals;
 }
 
 EntriesBlock::Columns EntriesBlock::columnsFor(int width) const
 {
     const QFontMetrics plain(faceFont(Face::Second)), strong(faceFont(Face::Second, QFont::Bold));
-    const auto money = [](const Amount& amount) { return formatter().amount(amount.minor, amount.exponent); };
     int account = plain.horizontalAdvance(tr("Total")), amounts = 0;
     for (const EntryLine& line : m_lines) {
         account = std::max(account, plain.horizontalAdvance(line.account));
-        amounts = std::max(amounts, plain.horizontalAdvance(money(line.amount)));
+        amounts = std::max(amounts, plain.horizontalAdvance(unsignedText(line.amount)));
     }
-    const AmountSums all = sums();
-    for (const Amount& sum : all.amounts())
-        amounts = std::max(amounts, strong.horizontalAdvance(money(sum)));
-    const int sides = std::max(plain.horizontalAdvance(tr("debit")), plain.horizontalAdvance(tr("credit")));
+    int sides = std::max(plain.horizontalAdvance(tr("debit")), plain.horizontalAdvance(tr("credit")));
+    for (const auto& [word, sum] : totals()) {
+        amounts = std::max(amounts, strong.horizontalAdvance(unsignedText(sum)));
+        sides = std::max(sides, plain.horizontalAdvance(word));
+    }
     const int names = std::max(px(40), account + px(8)), side = width - amounts - sides - px(12);
     return {names, side, names + px(kLeastName) > side};
 }
 
 int EntriesBlock::heightForWidth(int width) const
 {
-    const auto lines = m_lines.size() * (columnsFor(width).isNarrow ? 2 : 1);
-    return static_cast<int>(1 + lines + sums().amounts().size()) * px(20) + px(4);
+    const auto lines = (m_lines.size() + totals().size()) * (columnsFor(width).isNarrow ? 2 : 1);
+    return static_cast<int>(1 + lines) * px(20) + px(4);
 }
 
 QSize EntriesBlock::sizeHint() const
@@ -107,16 +126,18 @@ void EntriesBlock::paintEvent(QPaintEvent*)
         text(plain, t.ink, at.names, elideWhole(metrics, line.name, room));
         if (at.isNarrow)
             row.translate(0, px(20));
-        text(plain, t.ink2, at.side, line.amount.minor < 0 ? tr("debit") : tr("credit"));
-        right(plain, t.ink, formatter().amount(line.amount.minor, line.amount.exponent));
+        text(plain, t.ink2, at.side, sideOf(line));
+        right(plain, t.ink, unsignedText(line.amount));
     }
-    const AmountSums all = sums();
-    for (const Amount& sum : all.amounts()) {
+    for (const auto& [word, sum] : totals()) {
         row.translate(0, px(20));
         drawHairline(painter, QRectF(at.side, row.top(), width() - at.side, 1), Qt::TopEdge, t.lineStrong);
         text(plain, t.ink2, 0, tr("Total"));
         text(plain, t.ink3, at.names, sum.currency);
-        right(strong, t.ink, formatter().amount(sum.minor, sum.exponent));
+        if (at.isNarrow)
+            row.translate(0, px(20));
+        text(plain, t.ink2, at.side, word);
+        right(strong, t.ink, unsignedText(sum));
     }
 }
 

@@ -1,4 +1,4 @@
-// Both legs of each entry and their sum, which is zero in every currency.
+// The legs of a posting, each a positive debit or credit as on every other page, and their total in each currency.
 #pragma once
 
 #include "ui/widgets/tables/amount_sums.h"
@@ -35,7 +35,8 @@ private:
         bool isNarrow;
     };
     Columns columnsFor(int width) const;
-    AmountSums sums() const;
+    // One for each currency: what both sides add up to, or their difference if they do not agree.
+    QVector<std::pair<QString, Amount>> totals() const;
 
     QVector<EntryLine> m_lines;
     QString m_note;
