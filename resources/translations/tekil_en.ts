@@ -202,6 +202,16 @@
     </message>
 </context>
 <context>
+    <name>PaymentWords</name>
+    <message numerus="yes">
+        <source>%n further events are not shown</source>
+        <translation>
+            <numerusform>%n further event is not shown</numerusform>
+            <numerusform>%n further events are not shown</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ProposalWords</name>
     <message numerus="yes">
         <source>%n payouts</source>
@@ -386,17 +396,6 @@
         <translation>
             <numerusform>%n hour</numerusform>
             <numerusform>%n hours</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::Timeline</name>
-    <message numerus="yes">
-        <source>%1 idle, %n events collapsed</source>
-        <comment>how long, how many</comment>
-        <translation>
-            <numerusform>%1 idle, %n event collapsed</numerusform>
-            <numerusform>%1 idle, %n events collapsed</numerusform>
         </translation>
     </message>
 </context>

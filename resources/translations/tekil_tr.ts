@@ -4239,6 +4239,133 @@
     </message>
 </context>
 <context>
+    <name>ChargeAnswer</name>
+    <message>
+        <source>The outcome was Unknown for %1, until a status inquiry resolved it.</source>
+        <translation>Sonuç %1 boyunca Belirsiz kaldı; bir durum sorgusuyla çözüldü.</translation>
+    </message>
+    <message>
+        <source>The outcome was Unknown for %1, until a settlement file resolved it.</source>
+        <translation>Sonuç %1 boyunca Belirsiz kaldı; bir mutabakat dosyasıyla çözüldü.</translation>
+    </message>
+    <message>
+        <source>The outcome was Unknown for %1, until two operators resolved it.</source>
+        <translation>Sonuç %1 boyunca Belirsiz kaldı; iki operatör tarafından çözüldü.</translation>
+    </message>
+    <message>
+        <source>The outcome was Unknown for %1, until the provider confirmed it.</source>
+        <translation>Sonuç %1 boyunca Belirsiz kaldı; ardından sağlayıcı doğruladı.</translation>
+    </message>
+    <message>
+        <source>The customer disputes it.</source>
+        <translation>Müşteri buna itiraz ediyor.</translation>
+    </message>
+    <message>
+        <source>%1 went back to the customer, who has paid %2 net.</source>
+        <translation>Müşteriye %1 geri döndü; net ödediği tutar %2.</translation>
+    </message>
+    <message>
+        <source>The provider made an extra charge of %1, and it was returned</source>
+        <translation>Sağlayıcı %1 fazla tahsilat yaptı ve bu tutar geri ödendi</translation>
+    </message>
+    <message>
+        <source>The payment failed, but the provider charged %1</source>
+        <translation>Ödeme başarısız oldu, ancak sağlayıcı %1 tahsil etti</translation>
+    </message>
+    <message>
+        <source>Charged twice: the provider took %1 too much</source>
+        <translation>İki kez tahsil edildi: sağlayıcı %1 fazla çekti</translation>
+    </message>
+    <message>
+        <source>Charged %1 times: the provider took %2 too much</source>
+        <translation>%1 kez tahsil edildi: sağlayıcı %2 fazla çekti</translation>
+    </message>
+    <message>
+        <source>The extra charge is not refunded yet.</source>
+        <translation>Fazla tahsilat henüz iade edilmedi.</translation>
+    </message>
+    <message>
+        <source>Not known yet whether %1 was charged</source>
+        <translation>%1 tahsil edildi mi, henüz bilinmiyor</translation>
+    </message>
+    <message>
+        <source>Ask the customer not to pay again.</source>
+        <translation>Müşteriden yeniden ödememesini isteyin.</translation>
+    </message>
+    <message>
+        <source>Not certain yet what was charged</source>
+        <translation>Ne tahsil edildiği henüz kesin değil</translation>
+    </message>
+    <message>
+        <source>Operations is reviewing a case about this payment.</source>
+        <translation>Operasyon bu ödemeyle ilgili bir vakayı inceliyor.</translation>
+    </message>
+    <message>
+        <source>Not charged yet: %1 is on hold</source>
+        <translation>Henüz tahsil edilmedi: %1 provizyonda</translation>
+    </message>
+    <message>
+        <source>No outcome yet: the payment of %1 is in progress</source>
+        <translation>Henüz sonuç yok: %1 tutarındaki ödeme sürüyor</translation>
+    </message>
+    <message>
+        <source>Not charged by this payment</source>
+        <translation>Bu ödemeyle tahsilat yapılmadı</translation>
+    </message>
+    <message>
+        <source>Possibly twice: %1 was charged once here, and invoice %2 has the same amount</source>
+        <translation>İki kez olabilir: burada %1 bir kez tahsil edildi, %2 faturasının tutarı da aynı</translation>
+    </message>
+    <message>
+        <source>The merchant requested both, less than a day apart. Ask whether they are for one order.</source>
+        <translation>İşyeri ikisini de bir günden kısa arayla istedi. Aynı sipariş için olup olmadıklarını sorun.</translation>
+    </message>
+    <message>
+        <source>Charged once: %1</source>
+        <translation>Bir kez tahsil edildi: %1</translation>
+    </message>
+    <message>
+        <source>Not known yet whether %1 was paid</source>
+        <translation>%1 ödendi mi, henüz bilinmiyor</translation>
+    </message>
+    <message>
+        <source>No outcome yet: %1 is still to be paid</source>
+        <translation>Henüz sonuç yok: %1 ödenmeyi bekliyor</translation>
+    </message>
+    <message>
+        <source>Paid out once, and returned by the bank: %1</source>
+        <translation>Bir kez ödendi, banka geri gönderdi: %1</translation>
+    </message>
+    <message>
+        <source>Not paid: %1</source>
+        <translation>Ödenmedi: %1</translation>
+    </message>
+    <message>
+        <source>Refunded once: %1</source>
+        <translation>Bir kez iade edildi: %1</translation>
+    </message>
+    <message>
+        <source>Transferred once: %1</source>
+        <translation>Bir kez aktarıldı: %1</translation>
+    </message>
+    <message>
+        <source>Paid out once: %1</source>
+        <translation>Bir kez ödendi: %1</translation>
+    </message>
+    <message>
+        <source>Dispute of %1: %2</source>
+        <translation>%1 tutarında itiraz: %2</translation>
+    </message>
+    <message>
+        <source>%1 requests made one charge.</source>
+        <translation>%1 istek tek bir tahsilat yaptı.</translation>
+    </message>
+    <message>
+        <source>%1 requests made one operation.</source>
+        <translation>%1 istek tek bir işlem oluşturdu.</translation>
+    </message>
+</context>
+<context>
     <name>ChartLabels</name>
     <message>
         <source>No samples</source>
@@ -4432,16 +4559,8 @@
 <context>
     <name>CustomerTimeline</name>
     <message>
-        <source>Wallet top-up</source>
-        <translation>Cüzdana yükleme</translation>
-    </message>
-    <message>
         <source>Payment</source>
         <translation>Ödeme</translation>
-    </message>
-    <message>
-        <source>Repeated requests: %1</source>
-        <translation>Yinelenen istek: %1</translation>
     </message>
     <message>
         <source>Refund</source>
@@ -4456,28 +4575,12 @@
         <translation>Vaka: %1</translation>
     </message>
     <message>
-        <source>Transfer in</source>
-        <translation>Gelen transfer</translation>
-    </message>
-    <message>
-        <source>Transfer out</source>
-        <translation>Giden transfer</translation>
-    </message>
-    <message>
-        <source>Withdrawal</source>
-        <translation>Para çekme</translation>
-    </message>
-    <message>
         <source>Dispute</source>
         <translation>İtiraz</translation>
     </message>
     <message>
         <source>Debt</source>
         <translation>Borç</translation>
-    </message>
-    <message>
-        <source>Wallet opened</source>
-        <translation>Cüzdan açıldı</translation>
     </message>
     <message>
         <source>Open</source>
@@ -4513,28 +4616,88 @@
         <translation>Zaman</translation>
     </message>
     <message>
-        <source>Event</source>
-        <translation>Olay</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
-    </message>
-    <message>
         <source>Idempotency key</source>
         <translation>Idempotency anahtarı</translation>
     </message>
     <message>
-        <source>No new charge</source>
-        <translation>Yeni tahsilat yok</translation>
+        <source>Withdrawal %1</source>
+        <translation>Para çekme %1</translation>
+    </message>
+    <message>
+        <source>Transfer in %1</source>
+        <translation>Gelen transfer %1</translation>
+    </message>
+    <message>
+        <source>Transfer out %1</source>
+        <translation>Giden transfer %1</translation>
+    </message>
+    <message>
+        <source>Wallet top-up %1</source>
+        <translation>Cüzdana yükleme %1</translation>
+    </message>
+    <message>
+        <source>Invoice %1</source>
+        <translation>Fatura %1</translation>
+    </message>
+    <message>
+        <source>Another key</source>
+        <translation>Başka anahtar</translation>
+    </message>
+    <message>
+        <source>Changed request</source>
+        <translation>Değişmiş istek</translation>
+    </message>
+    <message>
+        <source>Same key</source>
+        <translation>Aynı anahtar</translation>
+    </message>
+    <message>
+        <source>%1, %2 times</source>
+        <translation>%1, %2 kez</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>İstek</translation>
+    </message>
+    <message>
+        <source>Wallet %1 opened</source>
+        <translation>Cüzdan %1 açıldı</translation>
+    </message>
+    <message>
+        <source>409 in progress</source>
+        <translation>409 işleniyor</translation>
+    </message>
+    <message>
+        <source>409 invoice paid</source>
+        <translation>409 fatura ödenmiş</translation>
+    </message>
+    <message>
+        <source>422 other payload</source>
+        <translation>422 farklı içerik</translation>
+    </message>
+    <message>
+        <source>response replayed</source>
+        <translation>yanıt yeniden döndü</translation>
+    </message>
+    <message>
+        <source>%1 replayed</source>
+        <translation>%1 yeniden döndü</translation>
+    </message>
+    <message>
+        <source>Page created</source>
+        <translation>Sayfa oluşturuldu</translation>
+    </message>
+    <message>
+        <source>Invoice and requests</source>
+        <translation>Fatura ve istekler</translation>
+    </message>
+    <message>
+        <source>Status or response</source>
+        <translation>Durum veya yanıt</translation>
+    </message>
+    <message>
+        <source>Net paid</source>
+        <translation>Net ödenen</translation>
     </message>
 </context>
 <context>
@@ -5746,6 +5909,177 @@
     </message>
 </context>
 <context>
+    <name>EventLines</name>
+    <message>
+        <source>%1, %2 times</source>
+        <translation>%1, %2 kez</translation>
+    </message>
+    <message>
+        <source>Request with this key</source>
+        <translation>Bu anahtarla istek</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>İade</translation>
+    </message>
+    <message>
+        <source>Same key</source>
+        <translation>Aynı anahtar</translation>
+    </message>
+    <message>
+        <source>409 in progress</source>
+        <translation>409 işleniyor</translation>
+    </message>
+    <message>
+        <source>Same key, changed request</source>
+        <translation>Aynı anahtar, değişmiş istek</translation>
+    </message>
+    <message>
+        <source>422 other payload</source>
+        <translation>422 farklı içerik</translation>
+    </message>
+    <message>
+        <source>%1 replayed</source>
+        <translation>%1 yeniden döndü</translation>
+    </message>
+    <message>
+        <source>response replayed</source>
+        <translation>yanıt yeniden döndü</translation>
+    </message>
+    <message>
+        <source>Same invoice, another key</source>
+        <translation>Aynı fatura, başka anahtar</translation>
+    </message>
+    <message>
+        <source>409 invoice paid</source>
+        <translation>409 fatura ödenmiş</translation>
+    </message>
+    <message>
+        <source>Withdrawal</source>
+        <translation>Para çekme</translation>
+    </message>
+    <message>
+        <source>Charge</source>
+        <translation>Tahsilat</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>yanıt yok</translation>
+    </message>
+    <message>
+        <source>connection closed, no response</source>
+        <translation>bağlantı kapandı, yanıt yok</translation>
+    </message>
+    <message>
+        <source>no response in %1</source>
+        <translation>%1 içinde yanıt yok</translation>
+    </message>
+    <message>
+        <source>charged</source>
+        <translation>tahsil edildi</translation>
+    </message>
+    <message>
+        <source>refunded</source>
+        <translation>iade edildi</translation>
+    </message>
+    <message>
+        <source>paid</source>
+        <translation>ödendi</translation>
+    </message>
+    <message>
+        <source>authorized</source>
+        <translation>provizyonda</translation>
+    </message>
+    <message>
+        <source>canceled</source>
+        <translation>iptal edildi</translation>
+    </message>
+    <message>
+        <source>waits for the customer</source>
+        <translation>müşteri bekleniyor</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>saklama süresi doldu</translation>
+    </message>
+    <message>
+        <source>not found</source>
+        <translation>bulunamadı</translation>
+    </message>
+    <message>
+        <source>returned</source>
+        <translation>geri döndü</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>kabul edilmedi</translation>
+    </message>
+    <message>
+        <source>not executed</source>
+        <translation>işlenmedi</translation>
+    </message>
+    <message>
+        <source>declined</source>
+        <translation>reddedildi</translation>
+    </message>
+    <message>
+        <source>no outcome</source>
+        <translation>sonuç yok</translation>
+    </message>
+    <message>
+        <source>Outcome taken from the provider&apos;s report: %1</source>
+        <translation>Sonuç sağlayıcının bildiriminden alındı: %1</translation>
+    </message>
+    <message>
+        <source>Status inquiry</source>
+        <translation>Durum sorgusu</translation>
+    </message>
+    <message>
+        <source>Webhook %1</source>
+        <translation>Webhook %1</translation>
+    </message>
+    <message>
+        <source>%1, attempt %2</source>
+        <translation>%1, deneme %2</translation>
+    </message>
+    <message>
+        <source>Webhook parked</source>
+        <translation>Webhook askıya alındı</translation>
+    </message>
+    <message>
+        <source>corrected</source>
+        <translation>düzeltildi</translation>
+    </message>
+    <message>
+        <source>posted once</source>
+        <translation>bir kez kaydedildi</translation>
+    </message>
+    <message>
+        <source>%1 reserved</source>
+        <translation>bloke %1</translation>
+    </message>
+    <message>
+        <source>reservation released</source>
+        <translation>bloke çözüldü</translation>
+    </message>
+    <message>
+        <source>reservation kept</source>
+        <translation>bloke sürüyor</translation>
+    </message>
+    <message>
+        <source>202 being checked</source>
+        <translation>202 kontrol ediliyor</translation>
+    </message>
+    <message>
+        <source>202 with the checkout page</source>
+        <translation>202, ödeme sayfasıyla</translation>
+    </message>
+    <message>
+        <source>%1, stored for retries</source>
+        <translation>%1, yinelemeler için saklandı</translation>
+    </message>
+</context>
+<context>
     <name>EvidenceFile</name>
     <message>
         <source>%1 is empty.</source>
@@ -6347,6 +6681,18 @@
     <message>
         <source>Hidden for your role.</source>
         <translation>Görüntüleme yetkiniz yok.</translation>
+    </message>
+</context>
+<context>
+    <name>HistorySteps</name>
+    <message>
+        <source>%1: %2</source>
+        <comment>what happened: the state it led to</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1, %2 times</source>
+        <translation>%1, %2 kez</translation>
     </message>
 </context>
 <context>
@@ -8030,17 +8376,8 @@
         <translation>Hesap kapalı</translation>
     </message>
     <message>
-        <source>%1×</source>
-        <comment>how often</comment>
-        <translation>%1×</translation>
-    </message>
-    <message>
         <source>an engine</source>
         <translation>bir motor</translation>
-    </message>
-    <message>
-        <source>key %1</source>
-        <translation>anahtar %1</translation>
     </message>
     <message>
         <source>Accepted, %1 reserved</source>
@@ -8065,11 +8402,6 @@
     <message>
         <source>An engine</source>
         <translation>Bir motor</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>what happened: the state it led to</comment>
-        <translation>%1: %2</translation>
     </message>
     <message>
         <source> (character %1)</source>
@@ -8134,14 +8466,6 @@
     <message>
         <source>Fingerprint</source>
         <translation>İstek özeti</translation>
-    </message>
-    <message>
-        <source>Attempts</source>
-        <translation>Denemeler</translation>
-    </message>
-    <message>
-        <source>Inquiries</source>
-        <translation>Sorgular</translation>
     </message>
     <message>
         <source>Payment %1</source>
@@ -8211,14 +8535,6 @@
         <translation>%1 geri çekti: %2</translation>
     </message>
     <message>
-        <source>Refunds</source>
-        <translation>İadeler</translation>
-    </message>
-    <message>
-        <source>Last retry at %1</source>
-        <translation>Son deneme: %1</translation>
-    </message>
-    <message>
         <source>The status inquiry failed</source>
         <translation>Durum sorgusu başarısız oldu</translation>
     </message>
@@ -8273,10 +8589,6 @@
     <message>
         <source>Taken from the queue by %1</source>
         <translation>%1 kuyruktan aldı</translation>
-    </message>
-    <message>
-        <source>Webhooks</source>
-        <translation>Webhook&apos;lar</translation>
     </message>
     <message>
         <source>No response after the request was sent</source>
@@ -8595,14 +8907,6 @@
     <message>
         <source>409 while in progress</source>
         <translation>işlem sürerken 409</translation>
-    </message>
-    <message>
-        <source>Retries</source>
-        <translation>Tekrarlar</translation>
-    </message>
-    <message>
-        <source>Operators</source>
-        <translation>Operatörler</translation>
     </message>
     <message>
         <source>Earlier use of this key: %1</source>
@@ -9006,6 +9310,56 @@
     <message>
         <source>Instalments</source>
         <translation>Taksit sayısı</translation>
+    </message>
+    <message>
+        <source>Settlement line %1 names it</source>
+        <translation>Mutabakat satırı %1 bu işlemi gösteriyor</translation>
+    </message>
+    <message>
+        <source>Settlement line %1 matches the refund</source>
+        <translation>Mutabakat satırı %1 iadeyle eşleşti</translation>
+    </message>
+    <message>
+        <source>Settlement line %1 matches</source>
+        <translation>Mutabakat satırı %1 eşleşti</translation>
+    </message>
+    <message>
+        <source>Dispute of %1 opened</source>
+        <translation>%1 tutarında itiraz açıldı</translation>
+    </message>
+    <message>
+        <source>Chargeback of %1 posted</source>
+        <translation>%1 ters ibraz kaydedildi</translation>
+    </message>
+    <message>
+        <source>Chargeback of %1 reversed</source>
+        <translation>%1 ters ibraz geri alındı</translation>
+    </message>
+    <message>
+        <source>Dispute fee of %1 posted</source>
+        <translation>%1 itiraz ücreti kaydedildi</translation>
+    </message>
+    <message>
+        <source>Dispute fee of %1 reversed</source>
+        <translation>%1 itiraz ücreti geri alındı</translation>
+    </message>
+    <message>
+        <source>Dispute closed in the merchant&apos;s favor</source>
+        <translation>İtiraz işyeri lehine kapandı</translation>
+    </message>
+    <message>
+        <source>Dispute lost</source>
+        <translation>İtiraz kaybedildi</translation>
+    </message>
+    <message>
+        <source>Dispute voided</source>
+        <translation>İtiraz iptal edildi</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n further events are not shown</source>
+        <translation>
+            <numerusform>%n olay daha var, gösterilmiyor</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13825,6 +14179,14 @@
         <source>Total</source>
         <translation>Toplam</translation>
     </message>
+    <message>
+        <source>each</source>
+        <translation>her yan</translation>
+    </message>
+    <message>
+        <source>off by</source>
+        <translation>fark</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::EnvironmentTag</name>
@@ -14710,6 +15072,10 @@
         <source>refunds and adjustments</source>
         <translation>iadeler ve düzeltmeler</translation>
     </message>
+    <message>
+        <source>corrected</source>
+        <translation>düzeltildi</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::RecordTable</name>
@@ -14765,6 +15131,13 @@
     <message>
         <source>You can close this tab. The Tekil console shows the payment&apos;s outcome.</source>
         <translation>Bu sekmeyi kapatabilirsiniz. Ödemenin sonucu Tekil konsolunda görünür.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::SequenceDiagram</name>
+    <message>
+        <source>Key history</source>
+        <translation>Anahtar geçmişi</translation>
     </message>
 </context>
 <context>
@@ -15270,10 +15643,6 @@
         <source>%1, entered at %2</source>
         <translation>%1, geçiş %2</translation>
     </message>
-    <message>
-        <source>%1, still possible</source>
-        <translation>%1, hâlâ mümkün</translation>
-    </message>
 </context>
 <context>
     <name>tekil::ui::StatusLine</name>
@@ -15341,24 +15710,6 @@
     <message>
         <source>The merchant&apos;s API key</source>
         <translation>İşyerinin API anahtarı</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::Timeline</name>
-    <message>
-        <source>Timeline</source>
-        <translation>Zaman çizelgesi</translation>
-    </message>
-    <message>
-        <source>All</source>
-        <translation>Tümü</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 idle, %n events collapsed</source>
-        <comment>how long, how many</comment>
-        <translation>
-            <numerusform>%1 hareketsiz, %n olay gizlendi</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -16523,14 +16874,6 @@
         <translation>Açık bir müşteri yok.</translation>
     </message>
     <message>
-        <source>Events: %1</source>
-        <translation>Olay: %1</translation>
-    </message>
-    <message>
-        <source>Events: %1 or more</source>
-        <translation>Olay: en az %1</translation>
-    </message>
-    <message>
         <source>Open record</source>
         <translation>Kaydı aç</translation>
     </message>
@@ -16545,6 +16888,14 @@
     <message>
         <source>Paste any identifier above: a key, invoice, customer ID, provider reference or refund.</source>
         <translation>Yukarıya bir kimlik yapıştırın: anahtar, fatura, müşteri kimliği, sağlayıcı referansı veya iade.</translation>
+    </message>
+    <message>
+        <source>Rows: %1</source>
+        <translation>Satır sayısı: %1</translation>
+    </message>
+    <message>
+        <source>Rows: %1 or more</source>
+        <translation>Satır: %1 veya daha çok</translation>
     </message>
 </context>
 <context>
@@ -16935,6 +17286,118 @@
     <message>
         <source>Alarm</source>
         <translation>Alarm</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::history::BalanceBars</name>
+    <message>
+        <source>Before</source>
+        <translation>Önce</translation>
+    </message>
+    <message>
+        <source>Processing and Unknown</source>
+        <translation>İşleniyor ve Belirsiz</translation>
+    </message>
+    <message>
+        <source>While reserved</source>
+        <translation>Blokedeyken</translation>
+    </message>
+    <message>
+        <source>%1 available</source>
+        <translation>%1 kullanılabilir</translation>
+    </message>
+    <message>
+        <source>%1 reserved</source>
+        <translation>bloke %1</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::history::KeyHistoryDialog</name>
+    <message>
+        <source>Key history</source>
+        <translation>Anahtar geçmişi</translation>
+    </message>
+    <message>
+        <source>Requests with the key “%1”. Refusals are kept for 7 days.</source>
+        <translation>“%1” anahtarlı istekler. Retler 7 gün saklanır.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Kapat</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::history::KeyHistoryView</name>
+    <message>
+        <source>Merchant %1</source>
+        <translation>İşyeri %1</translation>
+    </message>
+    <message>
+        <source>Provider %1</source>
+        <translation>Sağlayıcı %1</translation>
+    </message>
+    <message>
+        <source>none posted</source>
+        <translation>kayıt yok</translation>
+    </message>
+    <message>
+        <source>Money on account %1</source>
+        <translation>Hesap %1 bakiyesi</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::history::StepDetails</name>
+    <message>
+        <source>Time</source>
+        <translation>Zaman</translation>
+    </message>
+    <message>
+        <source>Last time</source>
+        <translation>Sonuncusu</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>Etki</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Yok</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Sonuç</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Send deadline</source>
+        <translation>Son gönderim</translation>
+    </message>
+    <message>
+        <source>Show raw fields</source>
+        <translation>Ham alanları göster</translation>
+    </message>
+    <message>
+        <source>Select an arrow to see what is stored about it.</source>
+        <translation>Kayıtlı bilgileri görmek için bir ok seçin.</translation>
+    </message>
+    <message>
+        <source>Your role cannot view request and response bodies.</source>
+        <translation>İstek ve yanıt içeriğini görüntüleme yetkiniz yok.</translation>
+    </message>
+    <message>
+        <source>Request body</source>
+        <translation>İstek gövdesi</translation>
+    </message>
+    <message>
+        <source>Response body</source>
+        <translation>Yanıt gövdesi</translation>
     </message>
 </context>
 <context>
@@ -18376,21 +18839,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::payments::KeyHistoryDialog</name>
-    <message>
-        <source>Key history</source>
-        <translation>Anahtar geçmişi</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Kapat</translation>
-    </message>
-    <message>
-        <source>Requests with the key “%1”. Refusals are kept for 7 days.</source>
-        <translation>“%1” anahtarlı istekler. Retler 7 gün saklanır.</translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::payments::NotesBlock</name>
     <message>
         <source>Notes</source>
@@ -18418,32 +18866,12 @@
         <translation>%1, %2 itibarıyla</translation>
     </message>
     <message>
-        <source>Attempt %1 · %2</source>
-        <translation>Deneme %1 · %2</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>Başlangıç</translation>
-    </message>
-    <message>
         <source>Summary</source>
         <translation>Özet</translation>
     </message>
     <message>
         <source>Request</source>
         <translation>İstek</translation>
-    </message>
-    <message>
-        <source>Attempts</source>
-        <translation>Denemeler</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>Geçmiş</translation>
     </message>
     <message>
         <source>Show</source>
@@ -18470,30 +18898,6 @@
         <translation>Kayıtlı yanıt</translation>
     </message>
     <message>
-        <source>No request has been sent to a provider.</source>
-        <translation>Sağlayıcıya istek gönderilmedi.</translation>
-    </message>
-    <message>
-        <source>Duration</source>
-        <translation>Süre</translation>
-    </message>
-    <message>
-        <source>Send deadline</source>
-        <translation>Son gönderim</translation>
-    </message>
-    <message>
-        <source>Request body</source>
-        <translation>İstek gövdesi</translation>
-    </message>
-    <message>
-        <source>Response body</source>
-        <translation>Yanıt gövdesi</translation>
-    </message>
-    <message>
-        <source>Your role cannot view request and response bodies.</source>
-        <translation>İstek ve yanıt içeriğini görüntüleme yetkiniz yok.</translation>
-    </message>
-    <message>
         <source>Details panel</source>
         <translation>Ayrıntı paneli</translation>
     </message>
@@ -18516,14 +18920,6 @@
     <message>
         <source>Open case</source>
         <translation>Vakayı aç</translation>
-    </message>
-    <message>
-        <source>Hide raw fields</source>
-        <translation>Ham alanları gizle</translation>
-    </message>
-    <message>
-        <source>Show raw fields</source>
-        <translation>Ham alanları göster</translation>
     </message>
     <message>
         <source>net paid %1</source>
@@ -18572,6 +18968,22 @@
     <message>
         <source>Open payment</source>
         <translation>Ödemeyi aç</translation>
+    </message>
+    <message>
+        <source>ID %1</source>
+        <translation>Kimlik %1</translation>
+    </message>
+    <message>
+        <source>Key %1 · ID %2</source>
+        <translation>Anahtar %1 · Kimlik %2</translation>
+    </message>
+    <message>
+        <source>Key history</source>
+        <translation>Anahtar geçmişi</translation>
+    </message>
+    <message>
+        <source>Copy message</source>
+        <translation>Mesajı kopyala</translation>
     </message>
 </context>
 <context>

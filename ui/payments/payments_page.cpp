@@ -2,7 +2,7 @@
 
 #include "sql_console.h"
 #include "ui/payments/payment_source.h"
-#include "ui/records/payments/key_history_dialog.h"
+#include "ui/records/history/key_history_dialog.h"
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/records/payments/payment_syntax.h"
 #include "ui/widgets/text/refusal_text.h"
@@ -62,7 +62,7 @@ void PaymentsPage::showFiltered(const QString& filter)
 void PaymentsPage::open(const QString& recordId)
 {
     if (recordId.startsWith(kKeyHit))
-        return (new KeyHistoryDialog(session(), recordId.mid(kKeyHit.size()), this))->open();
+        return (new history::KeyHistoryDialog(session(), recordId.mid(kKeyHit.size()), this))->open();
     if (!recordId.startsWith(kListHit))
         return ListPage::open(recordId);
     showFiltered(recordId.mid(kListHit.size()));

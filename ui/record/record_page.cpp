@@ -12,7 +12,7 @@ RecordPage::RecordPage(Session* session) : m_session(session), m_panel(new payme
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(m_panel);
-    m_panel->setStandalone();
+    m_panel->setFullPage();
     connect(m_panel, &DetailView::changed, this, &DeskPage::statusChanged);
     connect(m_panel, &DetailView::changed, this, [this] {
         if (isVisible() && hasFocus())

@@ -1,7 +1,7 @@
 -- The requests that were sent for an operation and its steps.
 select a.attempt, a.state, a.http_status, case when a.connection_closed then 'connection_closed' else a.why end,
        a.provider, a.request_body, a.answer_body, a.started_us, a.ended_us,
-       a.send_before_us, o.step
+       a.send_before_us, o.step, o.id::text
   from (select :operation_id::uuid, null, 0
         union all
         select s.operation_id, s.kind, s.created_us from console.payment_step s

@@ -6,7 +6,7 @@
 #include "ui/messages/message_dialogs.h"
 #include "ui/messages/message_filter.h"
 #include "ui/messages/messages_page.h"
-#include "ui/records/payments/payment_timeline.h"
+#include "ui/records/history/history_steps.h"
 #include "ui/shell/alarms.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"
@@ -222,7 +222,7 @@ private Q_SLOTS:
         QTest::mouseClick(panel()->detail()->acts()->button(u"payment"_s), Qt::LeftButton);
         const auto* inspector = recordIn(m_console->window());
         QTRY_VERIFY_WITH_TIMEOUT(inspector && inspector->record(), kWait);
-        const TimelineEvent last = payments::timelineOf(*inspector->record(), payments::TimelineKind::Summary).back();
+        const history::HistoryStep last = history::stepsOf(*inspector->record()).back();
         QCOMPARE(last.text, u"operations1 discarded webhook payment.completed"_s);
         QCOMPARE(last.details, u"shop has closed"_s);
     }
@@ -277,7 +277,7 @@ private Q_SLOTS:
             attempt(2, u"parked"_s, {{u"error"_s, u"connection refused"_s}}),
             attempt(3, u"delivered"_s, {{u"httpStatus"_s, 204}})};
         QStringList lines;
-        for (const TimelineEvent& event : payments::timelineOf(record, payments::TimelineKind::Summary))
+        for (const history::HistoryStep& event : history::stepsOf(record))
             lines << event.text + u'|' + event.details;
         QCOMPARE(lines, (QStringList{u"Webhook payment.completed failed, attempt 1|HTTP 500 · next attempt at "_s
                                          + momentText(kAtUs + 5'000'000, kAtUs),

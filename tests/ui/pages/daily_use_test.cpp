@@ -4,9 +4,10 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_setup.h"
 #include "ui/actions/request_detail.h"
+#include "ui/records/history/event_words.h"
+#include "ui/records/history/history_steps.h"
 #include "ui/records/overview/overview_words.h"
 #include "ui/records/payments/customer_words.h"
-#include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/widgets/panels/inspector_header.h"
 #include "ui/widgets/tables/record_view.h"
@@ -75,12 +76,11 @@ private Q_SLOTS:
     {
         const QString id = refunded("1", 10'000);
         listAt(u"payments"_s, u"support1"_s);
-        payments::PaymentRecord record = recordOf(id);
-        record.attempts.front().endedUs = record.attempts.front().startedUs + 3'600'000'000;
+        const payments::PaymentRecord record = recordOf(id);
         int withChargesDuration = 0;
-        for (const TimelineEvent& event : payments::timelineOf(record, payments::TimelineKind::Summary))
-            withChargesDuration += event.note.startsWith(u"+1 h"_s) ? 1 : 0;
-        QCOMPARE(withChargesDuration, 1);
+        for (const history::HistoryStep& step : history::stepsOf(record))
+            withChargesDuration += history::attemptOf(record, step.event) ? 1 : 0;
+        QCOMPARE(withChargesDuration, 2); // the charge's request and response
     }
 
     void aLateChargeIsNeverCalledNotCharged()

@@ -5,7 +5,7 @@
 #include "tests/support/ui_screens.h"
 #include "ui/lists/list_page.h"
 #include "ui/records/actions/request_dialog.h"
-#include "ui/records/payments/payment_timeline.h"
+#include "ui/records/history/history_steps.h"
 #include "ui/widgets/inputs/action_bar.h"
 
 #include <QMenu>
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY(textsUnder(inspector).contains(u"Not captured\n600.00 TRY"_s));
         QCOMPARE(inspector->record()->attempts.back().step, u"capture"_s);
         QString timeline;
-        for (const TimelineEvent& event : payments::timelineOf(*inspector->record(), payments::TimelineKind::History))
+        for (const history::HistoryStep& event : history::stepsOf(*inspector->record()))
             timeline += event.text + u'\n';
         QVERIFY2(timeline.endsWith(u"Authorization succeeded: Authorized\n"
                                    "operations1 requested: Capture\nfinance1 approved: Capture\n"

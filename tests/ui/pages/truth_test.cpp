@@ -7,10 +7,11 @@
 #include "ui/reconciliation/cases/case_detail.h"
 #include "ui/records/actions/effect_view.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/history/history_steps.h"
+#include "ui/records/history/key_history_dialog.h"
+#include "ui/records/history/key_history_view.h"
 #include "ui/records/payments/customer_block.h"
 #include "ui/records/payments/customer_words.h"
-#include "ui/records/payments/key_history_dialog.h"
-#include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/panels/facts_list.h"
@@ -166,7 +167,7 @@ private Q_SLOTS:
         QVERIFY(!form->actButton()->isEnabled());
         QCOMPARE(form->size(), size);
         QTRY_COMPARE_WITH_TIMEOUT(record().state, tekil::PaymentState::Completed, kWait);
-        for (const TimelineEvent& event : payments::timelineOf(record(), payments::TimelineKind::History))
+        for (const history::HistoryStep& event : history::stepsOf(record()))
             QVERIFY2(!event.details.contains(QRegularExpression(u"_|Minor|proof|rule"_s)), qPrintable(event.details));
     }
 
@@ -180,12 +181,12 @@ private Q_SLOTS:
                        "'provider-unavailable', 503, '', 3, created_at - interval '1 s' from tekil.payment, "
                        "generate_series(1, 2) n");
         openPayment(id, u"support1"_s);
-        const QVector<TimelineEvent> history = payments::timelineOf(record(), payments::TimelineKind::History);
-        QCOMPARE(history.front().text + history.front().note, u"Refused, returned 503: Provider unavailable3×"_s);
-        QCOMPARE(history.at(1).details, u"Key first · stored response 201"_s);
-        QCOMPARE(history.back().text + u" | "_s + history.back().details,
+        const QVector<history::HistoryStep> steps = history::stepsOf(record());
+        QCOMPARE(steps.front().text, u"Refused, returned 503: Provider unavailable, 3 times"_s);
+        QCOMPARE(steps.at(1).details, u"Key first · stored response 201"_s);
+        QCOMPARE(steps.back().text + u" | "_s + steps.back().details,
                  u"Same invoice sent with another key, returned 409 | Key second"_s);
-        inspector()->findChild<QTabBar*>()->setCurrentIndex(3);
+        inspector()->showKeyHistory();
         shootScreens(*m_window, u"truth-history"_s);
 
         QVector<FindHit> hits;
@@ -193,11 +194,10 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(hits.size(), 1, kWait);
         QCOMPARE(hits.front().title, u"3 refused requests"_s);
         list()->open(hits.front().id);
-        auto* dialog = m_window->findChild<payments::KeyHistoryDialog*>();
+        auto* dialog = m_window->findChild<history::KeyHistoryDialog*>();
         const auto isListed = [dialog] {
-            return std::ranges::any_of(dialog->findChildren<QWidget*>(), [](const QWidget* row) {
-                return row->accessibleName().contains(u"returned 503"_s);
-            });
+            return std::ranges::any_of(dialog->findChild<SequenceDiagram*>()->steps(),
+                                       [](const SequenceStep& step) { return step.text.contains(u"returned 503"_s); });
         };
         QTRY_VERIFY_WITH_TIMEOUT(isListed(), kWait);
         shootScreens(*dialog, u"truth-refused-key"_s);

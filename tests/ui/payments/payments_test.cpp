@@ -5,11 +5,11 @@
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
 #include "ui/payments/payments_page.h"
+#include "ui/records/history/history_steps.h"
 #include "ui/records/payments/customer_block.h"
 #include "ui/records/payments/customer_words.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_inspector.h"
-#include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/desk.h"
@@ -132,7 +132,7 @@ private Q_SLOTS:
         QCOMPARE(record.entries.at(0).accountId, 101);
         QVERIFY(record.reservation && record.reservation->state == ReservationState::Finalized);
         QVERIFY(std::ranges::any_of(inspector()->findChildren<EntriesBlock*>(), [](const EntriesBlock* block) {
-            return block->isVisible() && block->accessibleDescription().contains(u"−1,000.00 TRY"_s);
+            return block->isVisible() && block->accessibleDescription().contains(u"debit 1,000.00 TRY"_s);
         }));
         QVERIFY(texts(inspector()).contains(u"bank-77"_s));
         QCOMPARE(m_console->seed().problems(), std::string());
@@ -282,7 +282,7 @@ private Q_SLOTS:
         };
         for (const QString& kind : kinds("tekil.key_event_kind")) {
             record.events = {KeyEvent{kind, {}, 1, {}, {}}};
-            const QVector<TimelineEvent> told = timelineOf(record, TimelineKind::Summary);
+            const QVector<history::HistoryStep> told = history::stepsOf(record);
             QVERIFY2(told.size() == 1 && told.front().text != kind, qPrintable(kind));
         }
         for (const QString& kind : kinds("tekil.case_kind")) {

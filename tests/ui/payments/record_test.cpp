@@ -3,9 +3,9 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
+#include "ui/records/history/history_steps.h"
 #include "ui/records/operation/link_list.h"
 #include "ui/records/payments/customer_words.h"
-#include "ui/records/payments/payment_timeline.h"
 #include "ui/shell/find_box.h"
 #include "ui/widgets/inputs/field.h"
 
@@ -23,7 +23,7 @@ class RecordTest : public ConsoleTest {
     QString history() const
     {
         QStringList lines;
-        for (const TimelineEvent& event : payments::timelineOf(record(), payments::TimelineKind::History))
+        for (const tekil::ui::history::HistoryStep& event : tekil::ui::history::stepsOf(record()))
             lines << event.text + u" ["_s + event.details + u']';
         return lines.join(u'\n');
     }
@@ -33,6 +33,7 @@ class RecordTest : public ConsoleTest {
         m_window->page()->open(QString::fromStdString(id));
         settle();
     }
+    void showSummary() const { recordIn(m_window)->findChild<QTabBar*>()->setCurrentIndex(1); }
     QString firstRow(const QString& pageId, const QString& filter) const
     {
         m_window->showPage(pageId);
@@ -158,9 +159,11 @@ private Q_SLOTS:
         m_console->seed().approve("finance1", m_console->seed().request("operations1", "resolve_not_charged", byHand));
         m_console->seed().executeActions();
         open(byFile);
+        showSummary();
         QVERIFY2(texts().contains(u"Outcome from\nSettlement file"_s) && !texts().contains(u"Manually"_s),
                  qPrintable(texts()));
         open(byHand);
+        showSummary();
         QVERIFY(texts().contains(u"Outcome from\nOperator"_s) && texts().contains(u"Manually marked as not charged"_s));
     }
 
@@ -169,9 +172,10 @@ private Q_SLOTS:
         const std::string payment = m_console->seed().payment("Completed", "77"), refund = replayedRefund(payment);
         open(payment);
         QVERIFY2(history().contains(u"Refund · Request received [Key refund-1"_s), qPrintable(history()));
-        QVERIFY(history().contains(u"Refund · Retried, returned the stored response [Key refund-1"_s));
+        QVERIFY(history().contains(u"Refund · Retried, returned the stored response, 2 times [Key refund-1"_s));
         open(refund);
-        QVERIFY2(history().contains(u"\nRetried, returned the stored response [Key refund-1"_s), qPrintable(history()));
+        QVERIFY2(history().contains(u"\nRetried, returned the stored response, 2 times [Key refund-1"_s),
+                 qPrintable(history()));
         QCOMPARE(record().attempts.size(), 1);
         QCOMPARE(record().entries.size(), 2);
         shootScreens(*m_window, u"record-refund"_s);

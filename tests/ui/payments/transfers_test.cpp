@@ -7,8 +7,8 @@
 #include "ui/reconciliation/cases/case_detail.h"
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/history/history_steps.h"
 #include "ui/records/operation/link_list.h"
-#include "ui/records/payments/payment_timeline.h"
 #include "ui/records/recovery/work_dialogs.h"
 #include "ui/reports/report.h"
 #include "ui/widgets/inputs/count_tabs.h"
@@ -95,7 +95,7 @@ class TransfersTest : public ConsoleTest {
         record.provider = u"bank"_s;
         record.events = detail->record().value_or(record).events;
         QStringList lines;
-        for (const TimelineEvent& event : payments::timelineOf(record, payments::TimelineKind::History))
+        for (const tekil::ui::history::HistoryStep& event : tekil::ui::history::stepsOf(record))
             lines << event.text;
         return lines.join(u'|');
     }
@@ -151,7 +151,10 @@ private Q_SLOTS:
         for (const QString& text : {u"ba_main"_s, u"account_closed"_s, u"order: O-W1"_s, u"friday.csv"_s,
                                     u"From account 101"_s, u"withdrawal.returned"_s})
             QVERIFY2(textsUnder(detail).contains(text), qPrintable(text));
-        detail->findChild<CountTabs*>()->setCurrentIndex(2); // Attempts
+        detail->findChild<CountTabs*>()->setCurrentIndex(0); // Key history
+        SequenceDiagram* diagram = detail->findChild<SequenceDiagram*>();
+        const auto sent = std::ranges::find(diagram->steps(), u"Sent to bank, attempt 1"_s, &SequenceStep::text);
+        diagram->setCurrentIndex(diagram->model()->index(static_cast<int>(sent - diagram->steps().begin()), 0));
         QVERIFY(textsUnder(detail).contains(u"returned HTTP 200"_s));
         QVERIFY2(history(detail).contains(u"Amount reserved|Sent to bank, attempt 1|Paid by bank: Completed|"_s),
                  qPrintable(history(detail)));
@@ -344,6 +347,7 @@ private Q_SLOTS:
         QVERIFY(detail->acts()->button(u"resolve_paid"_s)->isVisible());
         detail->acts()->button(u"payment"_s)->click();
         settle();
+        recordIn(m_console->window())->findChild<CountTabs*>()->setCurrentIndex(1); // Summary
         QVERIFY(textsUnder(recordIn(m_console->window())).contains(u"Case 1, open: Withdrawal amount"_s));
     }
 

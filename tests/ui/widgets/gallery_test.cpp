@@ -2,8 +2,8 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/ui/widgets/sample_records.h"
+#include "ui/widgets/diagrams/sequence_diagram.h"
 #include "ui/widgets/diagrams/state_diagram.h"
-#include "ui/widgets/diagrams/timeline.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/inputs/count_tabs.h"
 #include "ui/widgets/inputs/field.h"
@@ -81,9 +81,8 @@ QWidget* makeInspector()
     auto* tabs = new CountTabs;
     tabs->add(u"Summary"_s);
     tabs->add(u"Request"_s);
-    tabs->add(u"Attempts"_s, 1);
     tabs->add(u"Messages"_s, 1);
-    tabs->add(u"History"_s, 14);
+    tabs->add(u"Key history"_s);
     column->addWidget(tabs);
 
     auto* body = new QVBoxLayout;
@@ -102,19 +101,18 @@ QWidget* makeInspector()
                      {u"Next inquiry"_s, u"14:22:31, in 33 s (4th time)"_s},
                      {u"Resolved by"_s, u"bank’s answer, settlement of 5 March, or two people"_s}});
     body->addWidget(facts);
-    auto* timeline = new Timeline;
-    timeline->setGroups({{u"a"_s, u"Attempts"_s}, {u"i"_s, u"Inquiries"_s}, {u"p"_s, u"Operators"_s}});
+    using Line = SequenceLine;
+    auto* sequence = new SequenceDiagram;
+    sequence->setParties(u"Merchant shop"_s, u"Provider bank"_s);
     const std::int64_t start = 1'772'708'829'118'000;
-    timeline->setEvents(
-        {{start, u"Claimed by engine-2"_s, u"key shop-45982"_s, u"a"_s, Icon::None, {}, false},
-         {start + 6'000, u"Accepted, 1,000.00 TRY reserved"_s, u"+6 ms"_s, u"a"_s, Icon::None, {}, false},
-         {start + 13'000, u"Sent to bank, attempt 1"_s, u"+7 ms"_s, u"a"_s, Icon::ArrowRight, {}, false},
-         {start + 5'022'000, u"No answer: Unknown"_s, u"+5.009 s"_s, u"a"_s, Icon::None, Shape::Unknown, false},
-         {start + 40'000'000, u"Asked bank"_s, {}, u"i"_s, Icon::Question, {}, true},
-         {start + 760'000'000, u"Asked bank"_s, {}, u"i"_s, Icon::Question, {}, true},
-         {start + 773'259'000, u"operations1 requested R-2041"_s, {}, u"p"_s, Icon::Person, {}, false},
-         {start + 861'890'000, u"Asked bank: not found, no proof"_s, u"84 ms"_s, u"i"_s, Icon::Question, {}, false}});
-    body->addWidget(timeline);
+    sequence->setSteps(
+        {{start, u"Request"_s, {{Line::Kind::Request, u"POST /payments"_s, {}, Line::Tone::First, Shape::Processing}}},
+         {start + 13'000, u"Sent"_s, {{Line::Kind::Request, u"Charge, attempt 1"_s, Line::Way::ToProvider}}},
+         {start + 5'022'000,
+          u"No response"_s,
+          {{Line::Kind::Lost, u"no response in 5 s"_s, Line::Way::FromProvider, Line::Tone::Failure},
+           {Line::Kind::State, u"reservation kept"_s, {}, {}, Shape::Unknown}}}});
+    body->addWidget(sequence);
     auto* entries = new EntriesBlock;
     entries->setEntries(
         {{u"101"_s, u"C-20418"_s, {-100'000, 2, u"TRY"_s}}, {u"7001"_s, u"shop collection"_s, {100'000, 2, u"TRY"_s}}},

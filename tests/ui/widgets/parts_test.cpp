@@ -5,7 +5,6 @@
 #include "tests/support/ui_misread.h"
 #include "ui/widgets/diagrams/metric_tile.h"
 #include "ui/widgets/diagrams/state_diagram.h"
-#include "ui/widgets/diagrams/timeline.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/inputs/count_tabs.h"
 #include "ui/widgets/inputs/field.h"
@@ -97,50 +96,6 @@ private Q_SLOTS:
         }
         QCOMPARE(QGuiApplication::clipboard()->text(), head.id);
     }
-    void idleTimeIsFoldedAndOpens()
-    {
-        Timeline timeline;
-        timeline.setGroups({{u"inquiry"_s, u"Inquiries"_s}});
-        QVector<TimelineEvent> events(6);
-        for (int i = 0; i < 6; ++i) {
-            events[i].atUs = i * 240'000'000LL;
-            events[i].text = u"event %1"_s.arg(i);
-            events[i].idle = i >= 1 && i <= 3;
-            events[i].group = i == 5 ? u"inquiry"_s : QString();
-        }
-        timeline.setEvents(events);
-        const auto named = [&](const QString& part) {
-            QList<QWidget*> found;
-            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-            for (QWidget* widget : timeline.findChildren<QWidget*>())
-                if (widget->accessibleName().contains(part))
-                    found << widget;
-            return found;
-        };
-        QCOMPARE(named(u"event"_s).size(), 4); // three rows and the fold
-        auto* pill = qobject_cast<QAbstractButton*>(named(u"collapsed"_s).value(0));
-        QVERIFY(pill);
-        QVERIFY(pill->text().startsWith(u"8 min 00 s idle, 3"));
-        pill->click();
-        QCOMPARE(named(u"event"_s).size(), 6);
-        for (Chip* chip : timeline.findChildren<Chip*>())
-            if (chip->text() == u"Inquiries")
-                chip->click();
-        QCOMPARE(named(u"event"_s).size(), 1);
-    }
-    void eachDayOfATimelineIsNamedOnce()
-    {
-        Timeline timeline;
-        QVector<TimelineEvent> events(4);
-        for (int i = 0; i < 4; ++i)
-            events[i].atUs = i * 10 * 3600'000'000LL;
-        timeline.setEvents(events);
-        QStringList days;
-        for (const Label* label : timeline.findChildren<Label*>())
-            if (label->text().contains(u"Jan"))
-                days << label->text();
-        QCOMPARE(days, (QStringList{u"Thu 1 Jan"_s, u"Fri 2 Jan"_s}));
-    }
     void aRefusedActStaysVisibleWithItsReason()
     {
         ActionBar bar;
@@ -215,7 +170,7 @@ private Q_SLOTS:
         const int one = block.sizeHint().height();
         block.setEntries({{u"101"_s, u"a"_s, {-1, 2, u"TRY"_s}}, {u"7001"_s, u"b"_s, {1, 2, u"EUR"_s}}});
         QCOMPARE(block.sizeHint().height(), one + 20); // a sum line for each currency
-        QVERIFY(block.accessibleDescription().contains(u"\u22120.01 TRY"));
+        QVERIFY(block.accessibleDescription().contains(u"debit 0.01 TRY"));
     }
     // From the amounts of every day to the largest there are, on accounts with numbers of any length.
     void figuresAreNeitherCutNorRunIntoEachOther()

@@ -1,6 +1,7 @@
 #include "ui/records/operation/record_summary.h"
 
 #include "ui/records/evidence/evidence_view.h"
+#include "ui/records/history/history_steps.h"
 #include "ui/records/metadata/metadata_block.h"
 #include "ui/records/operation/dispute_text.h"
 #include "ui/records/operation/link_list.h"
@@ -8,11 +9,10 @@
 #include "ui/records/payments/customer_block.h"
 #include "ui/records/payments/explanation_facts.h"
 #include "ui/records/payments/notes_block.h"
-#include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/records/payments/reservation_block.h"
-#include "ui/records/payments/stage_words.h"
 #include "ui/records/transfers/movement_text.h"
+#include "ui/widgets/diagrams/state_diagram.h"
 #include "ui/widgets/text/format.h"
 
 #include <QGridLayout>
@@ -50,31 +50,25 @@ QWidget* stacked(std::initializer_list<QWidget*> blocks)
     return stack;
 }
 
-// Only payments store their changes of state. The other kinds have them in their events.
-QVector<StateChange> changesOf(const PaymentRecord& record)
-{
-    QVector<StateChange> changes = record.changes;
-    for (const KeyEvent& event : record.events) {
-        const Shape from = changes.isEmpty() ? Shape::Processing : changes.back().to;
-        const Shape to = statusFromName(event.facts[u"status"].toString()).value_or(Shape::Processing);
-        if (event.kind == record.kind && event.operationId == record.operationId && to != from
-            && to != Shape::Processing && !isEnd(stateOfStatus(from)))
-            changes << StateChange{from, to, {}, event.atUs};
-    }
-    if (isEnd(record.state) && (changes.isEmpty() || !isEnd(stateOfStatus(changes.back().to))))
-        changes << StateChange{Shape::Processing, shapeOf(record.state), {}, record.completedUs};
-    return changes;
-}
-
 StateWay wayOf(const PaymentRecord& record)
 {
     StateWay way;
     way.steps << StateStep{PaymentState::Processing, formatter().timeOfDay(record.createdUs), {}};
     std::int64_t before = record.createdUs;
-    for (const StateChange& change : changesOf(record)) {
-        way.steps << StateStep{stateOfStatus(change.to), formatter().timeOfDay(change.atUs),
-                               formatter().duration(change.atUs - before)};
+    for (const StateChange& change : history::statusChangesOf(record)) {
+        const PaymentState state = stateOfStatus(change.to);
+        if (state == PaymentState::Processing) // a hold or checkout that is open again
+            way.steps.clear();
+        way.steps << StateStep{state, formatter().timeOfDay(change.atUs), formatter().duration(change.atUs - before)};
+        way.statuses.insert(state, change.to);
         before = change.atUs;
+    }
+    // A correction is no transition, so no arrow leads to it.
+    if (record.shownStatus.startsWith(u"Corrected")) {
+        const PaymentState outcome = record.shownStatus.endsWith(u"Failed") ? PaymentState::Failed
+                                                                            : PaymentState::Completed;
+        if (outcome != way.steps.back().state)
+            way.steps << StateStep{outcome, RecordSummary::tr("corrected"), {}};
     }
     way.proofs.insert(PaymentState::Completed,
                       record.isPayment() ? RecordSummary::tr("if charged") : RecordSummary::tr("if paid"));
@@ -89,8 +83,8 @@ RecordSummary::RecordSummary(bool startsWithMessage)
     : m_startsWithMessage(startsWithMessage), m_grid(new QGridLayout(this)), m_advice(new Label({}, Face::Body)),
       m_linksTitle(new Label({}, Face::Body, QFont::Bold)), m_evidence(new evidence::EvidenceView),
       m_diagram(new StateDiagram), m_facts(new FactsList), m_links(new LinkList), m_metadata(new MetadataBlock),
-      m_notes(new NotesBlock), m_customer(new CustomerBlock), m_timeline(new Timeline),
-      m_reservation(new ReservationBlock), m_entries(new EntriesBlock), m_laterEntries(new EntriesBlock)
+      m_notes(new NotesBlock), m_customer(new CustomerBlock), m_reservation(new ReservationBlock),
+      m_entries(new EntriesBlock), m_laterEntries(new EntriesBlock)
 {
     m_advice->setWordWrap(true);
     m_advice->setContentsMargins(0, px(4), 0, px(4));
@@ -103,7 +97,7 @@ RecordSummary::RecordSummary(bool startsWithMessage)
     row->addWidget(m_entries, 1, Qt::AlignTop);
     m_state = stacked({m_evidence, m_advice, m_diagram, new Rule});
     m_side = stacked({m_facts, m_linksTitle, m_links, m_metadata, m_notes, new Rule});
-    m_history = stacked({m_timeline, new Rule, money, m_laterEntries});
+    m_money = stacked({money, m_laterEntries});
     m_grid->setContentsMargins(px(16), px(8), px(16), px(12));
     m_grid->setVerticalSpacing(0);
     m_grid->setColumnStretch(0, 1);
@@ -115,7 +109,7 @@ RecordSummary::RecordSummary(bool startsWithMessage)
 
 void RecordSummary::arrange()
 {
-    for (QWidget* block : std::initializer_list<QWidget*>{m_state, m_side, m_history, m_customer})
+    for (QWidget* block : std::initializer_list<QWidget*>{m_state, m_side, m_money, m_customer})
         m_grid->removeWidget(block);
     auto* side = static_cast<QVBoxLayout*>(m_side->layout());
     side->removeWidget(m_customer);
@@ -128,7 +122,7 @@ void RecordSummary::arrange()
     m_grid->addWidget(m_state, 1, 0);
     if (!m_isWide)
         m_grid->addWidget(m_side, 2, 0);
-    m_grid->addWidget(m_history, 3, 0);
+    m_grid->addWidget(m_money, 3, 0);
     if (m_isWide) {
         m_grid->addWidget(m_side, 1, 1, 4, 1);
         side->insertWidget(m_startsWithMessage ? 0 : side->count() - 1, m_customer);
@@ -142,17 +136,8 @@ void RecordSummary::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
     const bool isWide = width() >= px(kTwoColumnsFrom);
-    if (std::exchange(m_isWide, isWide) == isWide)
-        return;
-    arrange();
-    showTimeline();
-}
-
-void RecordSummary::showTimeline()
-{
-    m_timeline->setGroups(timelineGroups());
-    m_timeline->setEvents(timelineOf(m_record, m_isWide ? TimelineKind::History : TimelineKind::Summary));
-    m_timeline->setVisible(!m_record.events.isEmpty());
+    if (std::exchange(m_isWide, isWide) != isWide)
+        arrange();
 }
 
 void RecordSummary::setRecord(const PaymentRecord& record, std::int64_t nowUs)
@@ -165,11 +150,8 @@ void RecordSummary::setRecord(const PaymentRecord& record, std::int64_t nowUs)
     m_advice->setText(QStringLiteral("%1 %2").arg(m_advice->text(), refusalText(record)).trimmed());
     m_evidence->setEvidence(openEvidence(record));
     m_advice->setHidden(m_advice->text().isEmpty());
-    m_diagram->setHidden(isDispute || record.shownStatus.startsWith(u"Corrected"));
-    if (record.stages)
-        m_diagram->setChain(statusChainOf(record));
-    else
-        m_diagram->setWay(wayOf(record));
+    m_diagram->setHidden(isDispute);
+    m_diagram->setWay(wayOf(record));
     m_facts->setFacts(factsOf(record, nowUs));
     m_linksTitle->setText(tr("Related"));
     m_metadata->setPairs(record.metadata);
@@ -177,7 +159,6 @@ void RecordSummary::setRecord(const PaymentRecord& record, std::int64_t nowUs)
     m_customer->retranslate();
     m_customer->setRecord(record);
     m_customer->setVisible(record.isPayment());
-    showTimeline();
     m_reservation->setReservation(record.reservation, record.currency, record.exponent, nowUs);
     m_reservation->setVisible(record.isPayment() || record.reservation);
     const bool isPosted = !record.entries.isEmpty();

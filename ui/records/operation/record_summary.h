@@ -1,5 +1,5 @@
-// The first tab of a record: evidence, state diagram, facts, related records, timeline and money. It has two columns
-// where there is room.
+// The summary of a record: evidence, state diagram, facts, related records and money. It has two columns where there
+// is room.
 #pragma once
 
 #include "ui/records/payments/payment_record.h"
@@ -16,7 +16,6 @@ class Label;
 class LinkList;
 class MetadataBlock;
 class StateDiagram;
-class Timeline;
 
 namespace evidence {
 class EvidenceView;
@@ -42,12 +41,11 @@ Q_SIGNALS:
 private:
     void resizeEvent(QResizeEvent* event) override;
     void arrange();
-    void showTimeline();
 
     payments::PaymentRecord m_record{};
     bool m_startsWithMessage, m_isWide = false;
     QGridLayout* m_grid;
-    QWidget *m_state = nullptr, *m_side = nullptr, *m_history = nullptr;
+    QWidget *m_state = nullptr, *m_side = nullptr, *m_money = nullptr;
     Label *m_advice, *m_linksTitle;
     evidence::EvidenceView* m_evidence;
     StateDiagram* m_diagram;
@@ -56,7 +54,6 @@ private:
     MetadataBlock* m_metadata;
     payments::NotesBlock* m_notes;
     payments::CustomerBlock* m_customer;
-    Timeline* m_timeline;
     payments::ReservationBlock* m_reservation;
     EntriesBlock *m_entries, *m_laterEntries;
 };

@@ -4,11 +4,12 @@
 #include "core/base/uuid.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/cases/case_kinds.h"
+#include "ui/records/history/key_history_view.h"
+#include "ui/records/history/step_details.h"
 #include "ui/records/operation/link_list.h"
 #include "ui/records/operation/record_summary.h"
-#include "ui/records/payments/payment_timeline.h"
+#include "ui/records/payments/customer_words.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/records/payments/stage_words.h"
 #include "ui/widgets/inputs/count_tabs.h"
 #include "ui/widgets/panels/facts_list.h"
 #include "ui/widgets/panels/inspector_header.h"
@@ -19,8 +20,6 @@
 #include <QClipboard>
 #include <QEvent>
 #include <QGuiApplication>
-#include <QJsonDocument>
-#include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QShortcut>
 
@@ -30,30 +29,9 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-enum Tab : int { Summary, RequestTab, AttemptsTab, HistoryTab };
+enum Tab : int { HistoryTab, Summary, RequestTab };
 
 constexpr std::chrono::milliseconds kLate{150}; // shorter, and a word in between would only flicker
-
-// Text exactly as it was sent or came back; JSON indented where it is JSON.
-QWidget* bodyBlock(const QString& text, const QString& name)
-{
-    QJsonParseError error{};
-    const QJsonDocument json = QJsonDocument::fromJson(text.toUtf8(), &error);
-    const bool isObject = error.error == QJsonParseError::NoError && json.isObject();
-    auto* view = new QPlainTextEdit(isObject ? QString::fromUtf8(json.toJson()).trimmed()
-                                             : QString(text).replace(u'&', u"\n&"_s)); // a form's fields
-    view->setReadOnly(true);
-    view->setFont(faceFont(Face::Mono));
-    view->setAccessibleName(name);
-    view->setFrameShape(QFrame::NoFrame);
-    view->setTabChangesFocus(true);
-    QPalette palette = view->palette();
-    palette.setColor(QPalette::Base, palette.color(QPalette::AlternateBase));
-    view->setPalette(palette);
-    const int lines = std::min(view->document()->blockCount(), 14);
-    view->setFixedHeight(lines * QFontMetrics(view->font()).lineSpacing() + px(14));
-    return view;
-}
 
 // The case that the band shows: that of an extra charge, else the newest.
 std::int64_t leadingCase(const PaymentRecord& record)
@@ -76,11 +54,13 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
       m_failure(new MessageBand(MessageBand::Kind::Failed)), m_pending(new MessageBand(MessageBand::Kind::Pending)),
       m_showRequest(m_pending->addButton({}, Button::Weight::Quiet)), m_tabs(new CountTabs),
       m_pages(new QStackedWidget), m_summary(new RecordSummary(session->facts().role == u"support"_s)),
-      m_requestColumn(new QVBoxLayout), m_attemptsColumn(new QVBoxLayout), m_history(new Timeline),
+      m_requestColumn(new QVBoxLayout), m_history(new history::KeyHistoryView(*session)),
+      m_identifiers(new Label({}, Face::Mono, QFont::Normal, Ink::Second)),
       m_acts(new RecordActions(session, m_record)), m_case(new MessageBand(MessageBand::Kind::Warning)),
       m_invoice(new MessageBand(MessageBand::Kind::Quiet)), m_result(new MessageBand(MessageBand::Kind::Quiet)),
       m_openCase(m_case->addButton({}, Button::Weight::Quiet)),
-      m_openOther(m_invoice->addButton({}, Button::Weight::Quiet)), m_showRaw(new Button({})), m_expand(new Button({}))
+      m_openOther(m_invoice->addButton({}, Button::Weight::Quiet)), m_copyMessage(new Button({})),
+      m_expand(new Button({}))
 {
     build();
     addKeys();
@@ -124,10 +104,9 @@ void PaymentInspector::connectParts()
         if (m_record && !m_record->cases.isEmpty())
             Q_EMIT recordWanted(u"reconciliation"_s, u"case/%1"_s.arg(leadingCase(*m_record)));
     });
-    connect(m_showRaw, &Button::toggled, this, [this] {
-        retranslate();
+    connect(m_copyMessage, &Button::clicked, this, [this] {
         if (m_record)
-            showHistory(*m_record);
+            QGuiApplication::clipboard()->setText(customerSentence(*m_record, formatter().language()));
     });
 }
 
@@ -167,29 +146,29 @@ void PaymentInspector::build()
     auto* tabsRow = new QHBoxLayout;
     tabsRow->setContentsMargins(px(6), 0, px(6), 0);
     tabsRow->addWidget(m_tabs, 1);
-    m_expand->setWeight(Button::Weight::Quiet);
-    tabsRow->addWidget(m_expand);
-    column->addLayout(tabsRow);
-    for (const QString& unnamed : {QString(), QString(), QString(), QString()})
-        m_tabs->add(unnamed);
-    m_pages->addWidget(scrolled(m_summary));
-    for (QVBoxLayout* content : {m_requestColumn, m_attemptsColumn}) {
-        auto* page = new QWidget;
-        auto* padded = new QVBoxLayout(page);
-        padded->setContentsMargins(px(16), px(12), px(16), px(12));
-        content->setSpacing(px(8));
-        padded->addLayout(content);
-        padded->addStretch(1);
-        m_pages->addWidget(scrolled(page));
+    m_identifiers->setElided(true);
+    m_identifiers->setSelectable();
+    m_identifiers->setContentsMargins(px(8), 0, px(8), 0);
+    tabsRow->addWidget(m_identifiers);
+    for (Button* button : {m_copyMessage, m_expand}) {
+        button->setWeight(Button::Weight::Quiet);
+        tabsRow->addWidget(button);
     }
-    auto* history = new QWidget;
-    auto* historyColumn = new QVBoxLayout(history);
-    historyColumn->setContentsMargins(px(16), px(12), px(16), px(12));
-    historyColumn->addWidget(m_history);
-    m_showRaw->setCheckable(true);
-    historyColumn->addWidget(m_showRaw, 0, Qt::AlignLeft);
-    historyColumn->addStretch(1);
-    m_pages->addWidget(scrolled(history));
+    m_identifiers->hide();
+    m_copyMessage->hide();
+    column->addLayout(tabsRow);
+    auto* request = new QWidget;
+    auto* padded = new QVBoxLayout(request);
+    padded->setContentsMargins(px(16), px(12), px(16), px(12));
+    m_requestColumn->setSpacing(px(8));
+    padded->addLayout(m_requestColumn);
+    padded->addStretch(1);
+    for (QWidget* page : QWidgetList{m_history, scrolled(m_summary), scrolled(request)}) {
+        m_tabs->add({});
+        m_pages->addWidget(page);
+    }
+    m_tabs->setCurrentIndex(Summary);
+    m_pages->setCurrentIndex(Summary);
     column->addWidget(m_pages, 1);
     column->addWidget(m_result);
     m_result->hide();
@@ -210,6 +189,20 @@ void PaymentInspector::setStandalone()
 {
     m_header->setInOwnWindow(true);
     m_expand->hide();
+}
+
+void PaymentInspector::setFullPage()
+{
+    m_isFullPage = true;
+    setStandalone();
+    m_header->setOneLine();
+    m_identifiers->show();
+    showKeyHistory();
+}
+
+void PaymentInspector::showKeyHistory()
+{
+    m_tabs->setCurrentIndex(HistoryTab);
 }
 
 void PaymentInspector::open(const QString& operationId)
@@ -333,21 +326,12 @@ void PaymentInspector::showRecord(const PaymentRecord& record)
     showInvoice(record);
     m_summary->setRecord(record, m_session->serverNowUs());
     showRequest(record);
-    showAttempts(record);
     showCase(record);
-    showHistory(record);
-    m_tabs->setCount(AttemptsTab, static_cast<int>(record.attempts.size()));
+    m_history->setRecord(record);
+    m_identifiers->setText(record.key.isEmpty() ? tr("ID %1").arg(record.operationId)
+                                                : tr("Key %1 · ID %2").arg(record.key, record.operationId));
+    m_copyMessage->setVisible(m_isFullPage && record.isPayment());
     m_tabs->setShown(RequestTab, !record.key.isEmpty());
-    m_tabs->setShown(AttemptsTab, record.kind != u"dispute" && record.kind != u"transfer");
-    m_tabs->setShown(HistoryTab, record.kind != u"dispute");
-}
-
-void PaymentInspector::showHistory(const PaymentRecord& record)
-{
-    const QVector<TimelineEvent> history = timelineOf(record, m_showRaw->isChecked() ? TimelineKind::Raw
-                                                                                     : TimelineKind::History);
-    m_history->setEvents(history);
-    m_tabs->setCount(HistoryTab, static_cast<int>(history.size()));
 }
 
 void PaymentInspector::showCase(const PaymentRecord& record)
@@ -393,37 +377,7 @@ void PaymentInspector::showRequest(const PaymentRecord& record)
     m_requestColumn->addWidget(facts);
     if (record.stored && !record.stored->responseBody.isEmpty()) {
         m_requestColumn->addWidget(blockTitle(tr("Stored response, returned for every retry")));
-        m_requestColumn->addWidget(bodyBlock(record.stored->responseBody, tr("Stored response")));
-    }
-}
-
-void PaymentInspector::showAttempts(const PaymentRecord& record)
-{
-    clearLayout(m_attemptsColumn);
-    if (record.attempts.isEmpty())
-        m_attemptsColumn->addWidget(
-            new Label(tr("No request has been sent to a provider."), Face::Second, QFont::Normal, Ink::Second));
-    for (const Attempt& attempt : record.attempts) {
-        const QString step = attempt.step.isEmpty() ? QString() : stepName(attempt.step) + u" · "_s;
-        m_attemptsColumn->addWidget(
-            blockTitle(step + tr("Attempt %1 · %2").arg(attempt.number).arg(attemptOutcome(attempt))));
-        auto* facts = new FactsList;
-        QVector<Fact> lines{{tr("Provider"), attempt.provider}, {tr("Started"), formatter().full(attempt.startedUs)}};
-        if (attempt.endedUs > 0)
-            lines << Fact{tr("Duration"), formatter().duration(attempt.endedUs - attempt.startedUs)};
-        lines << Fact{tr("Send deadline"), formatter().full(attempt.sendBeforeUs)};
-        facts->setFacts(lines);
-        m_attemptsColumn->addWidget(facts);
-        for (const auto& [body, name] :
-             {std::pair(attempt.requestBody, tr("Request body")), std::pair(attempt.answerBody, tr("Response body"))}) {
-            if (body.isEmpty())
-                continue;
-            m_attemptsColumn->addWidget(new Label(name, Face::Second, QFont::Normal, Ink::Third));
-            m_attemptsColumn->addWidget(bodyBlock(body, name));
-        }
-        if (attempt.requestBody.isEmpty())
-            m_attemptsColumn->addWidget(new Label(tr("Your role cannot view request and response bodies."),
-                                                  Face::Second, QFont::Normal, Ink::Second));
+        m_requestColumn->addWidget(history::bodyBlock(record.stored->responseBody, tr("Stored response")));
     }
 }
 
@@ -447,15 +401,14 @@ void PaymentInspector::retranslate()
 {
     m_tabs->setTabText(Summary, tr("Summary"));
     m_tabs->setTabText(RequestTab, tr("Request"));
-    m_tabs->setTabText(AttemptsTab, tr("Attempts"));
-    m_tabs->setTabText(HistoryTab, tr("History"));
+    m_tabs->setTabText(HistoryTab, tr("Key history"));
     m_tabs->setAccessibleName(tr("Record tabs"));
     m_expand->setText(tr("Full page"));
     m_openOther->setText(tr("Open payment"));
     m_result->hide();
     m_showRequest->setText(tr("Show"));
     m_openCase->setText(tr("Open case"));
-    m_showRaw->setText(m_showRaw->isChecked() ? tr("Hide raw fields") : tr("Show raw fields"));
+    m_copyMessage->setText(tr("Copy message"));
     setAccessibleName(tr("Details panel"));
 }
 

@@ -13,8 +13,11 @@ namespace tekil::ui {
 class CountTabs;
 class MessageBand;
 class RecordSummary;
-class Timeline;
 } // namespace tekil::ui
+
+namespace tekil::ui::history {
+class KeyHistoryView;
+} // namespace tekil::ui::history
 
 namespace tekil::ui::payments {
 
@@ -32,6 +35,9 @@ public:
     void refresh() override;
     void tick() override;
     void setStandalone(); // it has no list beside it, so there is nothing to close or expand
+    void setFullPage(); // also leads with the key history
+    void showKeyHistory();
+    history::KeyHistoryView* keyHistory() const { return m_history; }
     RecordActions* acts() const { return m_acts; }
     MessageBand* resultBand() const { return m_result; }
     MessageBand* pendingBand() const { return m_pending; }
@@ -49,16 +55,15 @@ private:
     void showRecord(const PaymentRecord& record);
     void showInvoice(const PaymentRecord& record);
     void showRequest(const PaymentRecord& record);
-    void showAttempts(const PaymentRecord& record);
     void showPending(const PaymentRecord& record);
     void showCase(const PaymentRecord& record);
-    void showHistory(const PaymentRecord& record);
     void addKeys();
     QString ageText() const;
     void copySummary();
     void retranslate();
 
     Session* m_session;
+    bool m_isFullPage = false;
     QString m_wanted;
     quint64 m_request = 0;
     QTimer m_late;
@@ -70,11 +75,11 @@ private:
     QStackedWidget* m_pages;
     RecordSummary* m_summary;
     QVBoxLayout* m_requestColumn;
-    QVBoxLayout* m_attemptsColumn;
-    Timeline* m_history;
+    history::KeyHistoryView* m_history;
+    Label* m_identifiers;
     RecordActions* m_acts;
     MessageBand *m_case, *m_invoice, *m_result;
-    Button *m_openCase, *m_openOther, *m_showRaw, *m_expand;
+    Button *m_openCase, *m_openOther, *m_copyMessage, *m_expand;
 };
 
 } // namespace tekil::ui::payments

@@ -114,8 +114,8 @@ std::optional<Stages> stagesOf(const Rows& rows)
 
 Attempt attemptOf(const Row& row)
 {
-    return {intOf(row, 0), row.text(1),  optionalInt(row, 2), row.text(3),  row.text(4), row.text(5),
-            row.text(6),   row.int64(7), row.int64Or(8, 0),   row.int64(9), row.text(10)};
+    return {intOf(row, 0), row.text(1),  optionalInt(row, 2), row.text(3),  row.text(4),  row.text(5),
+            row.text(6),   row.int64(7), row.int64Or(8, 0),   row.int64(9), row.text(10), row.text(11)};
 }
 
 LedgerLine postedLineOf(const Row& row)

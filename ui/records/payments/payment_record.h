@@ -28,6 +28,7 @@ struct Attempt {
     QString why, provider, requestBody, answerBody; // the bodies are empty where the role does not read them
     std::int64_t startedUs, endedUs, sendBeforeUs;   // endedUs is 0 while it is open
     QString step = {}; // capture or cancellation; empty for the payment's first operation
+    QString operationId = {}; // the step's, or the record's own
     friend bool operator==(const Attempt&, const Attempt&) = default;
 };
 

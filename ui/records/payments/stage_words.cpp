@@ -15,8 +15,6 @@ struct StageText {
     Q_DECLARE_TR_FUNCTIONS(StageWords)
 };
 
-constexpr qsizetype kLongestChain = 9;
-
 QString startSentence(const QString& step, const QString& by)
 {
     if (by == u"expiry"_s)
@@ -25,24 +23,6 @@ QString startSentence(const QString& step, const QString& by)
         return StageText::tr("%1 recreated after a restore").arg(step);
     return by.startsWith(u"request"_s) ? StageText::tr("%1 started, with maker-checker approval").arg(step)
                                        : StageText::tr("%1 requested by the merchant").arg(step);
-}
-
-QVector<Shape> nextStatuses(const PaymentRecord& record, const Stages& stages)
-{
-    const Shape paid = stages.isManual ? Shape::Authorized : Shape::Completed;
-    const PaymentStep& step = stages.steps.back();
-    if (isEnd(record.state))
-        return {};
-    if (!isEnd(step.state) && stages.steps.size() == 1)
-        return {stages.isCheckout ? Shape::AwaitingCustomer : paid, Shape::Failed};
-    if (!isEnd(step.state))
-        return {step.kind == u"capture"_s ? Shape::Completed : Shape::Canceled,
-                stages.authorizedUntilUs > 0 ? Shape::Authorized : Shape::AwaitingCustomer};
-    if (stages.authorizedUntilUs > 0)
-        return {Shape::Completed, Shape::Canceled};
-    if (stages.status == Shape::AwaitingCustomer && stages.isPageCancelable)
-        return {paid, Shape::Failed, Shape::Canceled};
-    return {paid, Shape::Failed};
 }
 
 } // namespace
@@ -113,18 +93,6 @@ QVector<Fact> stageFactsOf(const PaymentRecord& record)
                                              : isEnd(record.state) ? StageText::tr("not saved")
                                                                    : StageText::tr("to be saved")};
     return facts;
-}
-
-StatusChain statusChainOf(const PaymentRecord& record)
-{
-    StatusChain chain;
-    chain.taken.append({Shape::Processing, formatter().timeOfDay(record.createdUs)});
-    for (const StateChange& change : record.changes)
-        chain.taken.append({change.to, formatter().timeOfDay(change.atUs)});
-    chain.taken = chain.taken.last(std::min(chain.taken.size(), kLongestChain));
-    if (record.stages)
-        chain.next = nextStatuses(record, *record.stages);
-    return chain;
 }
 
 } // namespace tekil::ui::payments

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "ui/records/payments/payment_record.h"
-#include "ui/widgets/diagrams/state_diagram.h"
 #include "ui/widgets/panels/facts_list.h"
 
 namespace tekil::ui::payments {
@@ -10,6 +9,5 @@ namespace tekil::ui::payments {
 QString stepName(const QString& kind); // "Capture"
 QString stepSentence(const PaymentRecord& record, const QJsonObject& facts); // of a key event of the kind step
 QVector<Fact> stageFactsOf(const PaymentRecord& record); // none for a plain charge
-StatusChain statusChainOf(const PaymentRecord& record);
 
 } // namespace tekil::ui::payments

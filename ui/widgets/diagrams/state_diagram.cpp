@@ -26,17 +26,6 @@ int nodeWidth(Shape status)
     return px(34) + QFontMetrics(faceFont(Face::Body, QFont::DemiBold)).horizontalAdvance(wordOf(status));
 }
 
-// To a node at the right, or around the caption to one that begins a later line.
-QVector<QPointF> chainEdge(const QRectF& from, const QRectF& to)
-{
-    const QPointF start(from.right(), from.center().y()), tip(to.left(), to.center().y());
-    const qreal turn = from.right() + px(8);
-    if (to.left() > from.right())
-        return {start, {turn, start.y()}, {turn, tip.y()}, tip};
-    const qreal below = start.y() + px(40);
-    return {start, {turn, start.y()}, {turn, below}, {qreal(px(2)), below}, {qreal(px(2)), tip.y()}, tip};
-}
-
 class StateNode : public QGraphicsObject {
 public:
     StateNode(Shape status, const QRectF& rect, const QString& caption, StateDiagram* view)
@@ -46,7 +35,6 @@ public:
         setAcceptHoverEvents(true);
     }
     PaymentState state() const { return m_state; }
-    void centerCaption() { m_isCaptionCentered = true; }
     void setStanding(bool current, bool passed) { m_current = current, m_passed = passed; }
 
     QRectF boundingRect() const override { return m_rect.adjusted(-px(80), -px(6), px(80), px(22)); }
@@ -81,8 +69,7 @@ public:
         painter->setPen(t.ink3);
         // Under Processing, the caption leaves room at its left for the arrow to Failed.
         const qreal width = QFontMetricsF(painter->font()).horizontalAdvance(m_caption);
-        const qreal left = m_isCaptionCentered                   ? m_rect.center().x() - width / 2
-                           : isEnd(m_state)                      ? m_rect.right() - width
+        const qreal left = isEnd(m_state)                        ? m_rect.right() - width
                            : m_state == PaymentState::Processing ? m_rect.left() + px(kExit + 8)
                                                                  : m_rect.center().x() - width / 2;
         painter->drawText(QPointF(left, m_rect.bottom() + px(m_current ? 18 : 16)), m_caption);
@@ -101,7 +88,6 @@ private:
     StateDiagram* m_view;
     bool m_current = false;
     bool m_passed = false;
-    bool m_isCaptionCentered = false;
 };
 
 class StateEdge : public QGraphicsItem {
@@ -188,23 +174,18 @@ StateDiagram::StateDiagram(QWidget* parent) : QGraphicsView(parent)
 
 QSize StateDiagram::sizeHint() const
 {
-    return {px(408), m_chain.taken.isEmpty() ? px(140) : m_chainHeight};
+    return {px(408), px(140)};
 }
 
 void StateDiagram::setWay(const StateWay& way)
 {
     m_way = way;
-    m_chain = {};
     build();
-    updateGeometry();
 }
 
-void StateDiagram::setChain(const StatusChain& chain)
+Shape StateDiagram::statusOf(PaymentState state) const
 {
-    m_way = {};
-    m_chain = chain;
-    build();
-    updateGeometry();
+    return m_way.statuses.value(state, shapeOf(state));
 }
 
 const StateStep* StateDiagram::stepOf(PaymentState state) const
@@ -227,7 +208,7 @@ StateDiagram::Edge StateDiagram::edgeOf(const PaymentTransition& row) const
 
 QRectF StateDiagram::nodeRect(PaymentState state) const
 {
-    const auto widthOf = [](PaymentState one) { return nodeWidth(shapeOf(one)); };
+    const auto widthOf = [this](PaymentState one) { return nodeWidth(statusOf(one)); };
     const qreal first = widthOf(PaymentState::Processing), middle = widthOf(PaymentState::Unknown);
     const qreal last = std::max(widthOf(PaymentState::Completed), widthOf(PaymentState::Failed));
     const qreal left = px(4), right = viewport()->width() - px(4) - last, height = px(28);
@@ -252,9 +233,9 @@ void StateDiagram::addNode(PaymentState state)
     // Once the payment has ended, no proof can lead anywhere else.
     const bool ended = !m_way.steps.isEmpty() && isEnd(m_way.steps.last().state);
     const QString caption = step ? step->at : ended ? QString() : m_way.proofs.value(state);
-    auto* node = new StateNode(shapeOf(state), nodeRect(state), caption, this);
+    auto* node = new StateNode(statusOf(state), nodeRect(state), caption, this);
     node->setStanding(current, step && !current);
-    QString name = wordOf(shapeOf(state));
+    QString name = wordOf(statusOf(state));
     if (current)
         name = tr("%1, current state since %2").arg(name, step->at);
     else if (step)
@@ -294,63 +275,11 @@ void StateDiagram::addEdge(const PaymentTransition& row)
     scene()->addItem(new StateEdge(points, edge, time, timeAt, this));
 }
 
-// The statuses follow each other like words in lines. The possible next ones stand below each other.
-void StateDiagram::buildChain()
-{
-    const qreal margin = px(20), gap = px(24), height = px(28);
-    QRectF last;
-    const auto nextPlace = [&](qreal width) {
-        if (last.isNull())
-            return QPointF(margin, px(8));
-        return last.right() + gap + width + px(12) <= viewport()->width()
-                   ? QPointF(last.right() + gap, last.center().y() - height / 2)
-                   : QPointF(margin, last.center().y() + px(50));
-    };
-    const auto add = [&](ui::Shape status, const QRectF& rect, const QString& at, const QString& name, Edge edge,
-                         bool isCurrent) {
-        auto* node = new StateNode(status, rect, at, this);
-        node->centerCaption();
-        node->setObjectName(name);
-        node->setToolTip(name);
-        scene()->addItem(node);
-        // The current status has a ring.
-        const qreal ring = px(3), before = edge == Edge::Possible ? ring : 0, after = isCurrent ? ring : 0;
-        if (!last.isNull())
-            scene()->addItem(new StateEdge(chainEdge(last.adjusted(0, 0, before, 0), rect.adjusted(-after, 0, 0, 0)),
-                                           edge, {}, rect.topLeft(), this));
-        return node;
-    };
-    QStringList words;
-    for (const auto& [status, at] : std::as_const(m_chain.taken)) {
-        const bool isCurrent = words.size() + 1 == m_chain.taken.size();
-        const QRectF rect(nextPlace(nodeWidth(status)), QSizeF(nodeWidth(status), height));
-        const QString name = isCurrent ? tr("%1, current state since %2") : tr("%1, entered at %2");
-        add(status, rect, at, name.arg(wordOf(status), at), Edge::Taken, isCurrent)->setStanding(isCurrent, !isCurrent);
-        words << wordOf(status) + QChar(u' ') + at;
-        last = rect;
-    }
-    int widest = 0;
-    for (const ui::Shape status : std::as_const(m_chain.next))
-        widest = std::max(widest, nodeWidth(status));
-    QRectF rect(nextPlace(widest), QSizeF(widest, height));
-    qreal bottom = last.bottom() + px(24);
-    for (const ui::Shape status : std::as_const(m_chain.next)) {
-        add(status, rect, {}, tr("%1, still possible").arg(wordOf(status)), Edge::Possible, false);
-        bottom = std::max(bottom, rect.bottom() + px(6));
-        rect.translate(0, px(34));
-    }
-    setAccessibleDescription(words.join(QStringView(u", ")));
-    if (std::exchange(m_chainHeight, qRound(bottom)) != qRound(bottom))
-        updateGeometry();
-}
-
 void StateDiagram::build()
 {
     scene()->clear();
     setBackgroundBrush(tokensFor(this).base);
     scene()->setSceneRect(QRectF(QPointF(0, 0), QSizeF(viewport()->size())));
-    if (!m_chain.taken.isEmpty())
-        return buildChain();
     for (const PaymentTransition& row : kPaymentTransitions)
         addEdge(row);
     for (const PaymentState state :
@@ -358,7 +287,7 @@ void StateDiagram::build()
         addNode(state);
     QStringList words;
     for (const StateStep& step : m_way.steps)
-        words << wordOf(shapeOf(step.state)) + QChar(u' ') + step.at;
+        words << wordOf(statusOf(step.state)) + QChar(u' ') + step.at;
     setAccessibleDescription(words.join(QStringView(u", ")));
 }
 

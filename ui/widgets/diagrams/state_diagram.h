@@ -20,12 +20,7 @@ struct StateStep {
 struct StateWay {
     QVector<StateStep> steps;               // in order; the last one is the current state
     QHash<PaymentState, QString> proofs;    // "proof: charged", for states that can still be reached
-};
-
-// An authorization or a checkout can return to a status, so its history is drawn as a chain.
-struct StatusChain {
-    QVector<std::pair<Shape, QString>> taken; // with their times; the last one is the current status
-    QVector<Shape> next;                      // what it can become
+    QHash<PaymentState, Shape> statuses = {}; // where a hold or checkout has its own name, such as Authorized
 };
 
 class StateDiagram : public QGraphicsView {
@@ -33,7 +28,6 @@ class StateDiagram : public QGraphicsView {
 public:
     explicit StateDiagram(QWidget* parent = nullptr);
     void setWay(const StateWay& way);
-    void setChain(const StatusChain& chain); // instead of a way
 
     enum class Edge : std::uint8_t { Taken, Possible, Closed };
     Edge edgeOf(const PaymentTransition& row) const; // for each row of the transition table
@@ -50,7 +44,7 @@ protected:
 
 private:
     void build();
-    void buildChain();
+    ui::Shape statusOf(PaymentState state) const;
     QRectF nodeRect(PaymentState state) const;
     qreal ringOf(PaymentState state) const; // around the current state
     void addNode(PaymentState state);
@@ -58,8 +52,6 @@ private:
     const StateStep* stepOf(PaymentState state) const;
 
     StateWay m_way;
-    StatusChain m_chain;
-    int m_chainHeight = 0;
 };
 
 } // namespace tekil::ui

@@ -107,6 +107,29 @@ void InspectorHeader::setAge(const QString& age)
     update();
 }
 
+void InspectorHeader::setOneLine()
+{
+    delete layout();
+    delete std::exchange(m_title, new Label({}, Face::Title, QFont::Bold));
+    delete std::exchange(m_amount, new Label({}, Face::Title, QFont::Bold));
+    m_amount->setSelectable();
+    m_title->setSelectable();
+    m_title->setElided(true);
+    m_subtitle->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    m_currency->setContentsMargins(0, 0, px(8), 0);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(px(16), px(10), px(16), px(2));
+    row->setSpacing(px(8));
+    row->addWidget(m_title);
+    row->addWidget(m_subtitle, 1);
+    for (QWidget* part : QWidgetList{m_age, m_amount, m_currency, m_copy})
+        row->addWidget(part);
+    m_id->hide(); // the page shows it beside the key
+    m_copyId->hide();
+    m_isOneLine = true;
+    setInOwnWindow(true);
+}
+
 void InspectorHeader::setInOwnWindow(bool own)
 {
     m_open->setVisible(!own);
@@ -132,7 +155,7 @@ void InspectorHeader::paintEvent(QPaintEvent*)
     painter.setFont(faceFont(Face::Block, QFont::Bold));
     painter.setPen(wordColorOf(m_head.status.shape, Strength::Subject, t));
     painter.drawText(QPoint(line.left() + px(24), baselineOf(line)), m_head.status.word);
-    if (m_id->isHidden())
+    if (m_id->isHidden() && !m_isOneLine)
         drawHairline(painter, rect(), Qt::BottomEdge, t.line);
     if (!m_head.pending)
         return;

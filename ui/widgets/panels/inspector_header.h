@@ -25,6 +25,7 @@ public:
     explicit InspectorHeader(bool isOperation = true);
     void setHead(const InspectorHead& head);
     void setAge(const QString& age);
+    void setOneLine(); // as the head of a page
     void setInOwnWindow(bool own); // then there is nothing to open or close here
 
 Q_SIGNALS:
@@ -40,6 +41,7 @@ private:
     void showAmount();
 
     InspectorHead m_head;
+    bool m_isOneLine = false;
     Label *m_age, *m_amount, *m_currency, *m_id, *m_title, *m_subtitle;
     IconButton *m_copyId, *m_copy, *m_open, *m_close;
 };

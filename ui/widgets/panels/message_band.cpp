@@ -17,6 +17,7 @@ Shape shapeOfBand(MessageBand::Kind kind)
     case MessageBand::Kind::Unknown: return Shape::Unknown;
     case MessageBand::Kind::Quiet: return Shape::Finalized;
     case MessageBand::Kind::Pending: return Shape::Waiting;
+    case MessageBand::Kind::Confirmed: return Shape::Completed;
     }
     return Shape::Warning;
 }
@@ -29,6 +30,8 @@ QColor tintOfBand(MessageBand::Kind kind, const Tokens& t)
     case MessageBand::Kind::Failed: return t.tintFailed;
     case MessageBand::Kind::Unknown: return t.tintUnknown;
     case MessageBand::Kind::Quiet: return t.sunken;
+    case MessageBand::Kind::Confirmed:
+        return currentTheme() == Theme::Light ? QColor(0xEC, 0xF5, 0xF1) : QColor(0x1C, 0x2E, 0x29);
     }
     return t.sunken;
 }
@@ -80,6 +83,16 @@ void MessageBand::setKind(Kind kind)
 {
     m_kind = kind;
     update();
+}
+
+void MessageBand::setProminent()
+{
+    Label* small = std::exchange(m_sentence, new Label({}, Face::Block, QFont::Bold));
+    m_sentence->setWordWrap(true);
+    m_sentence->setMinimumWidth(small->minimumWidth());
+    m_sentence->setSelectable();
+    delete m_row->replaceWidget(small, m_sentence);
+    delete small;
 }
 
 void MessageBand::setText(const QString& sentence, const QString& whatToDo)

@@ -14,10 +14,11 @@ namespace tekil::ui {
 class MessageBand : public QWidget {
     Q_OBJECT
 public:
-    enum class Kind : std::uint8_t { Warning, Failed, Unknown, Quiet, Pending };
+    enum class Kind : std::uint8_t { Warning, Failed, Unknown, Quiet, Pending, Confirmed };
     explicit MessageBand(Kind kind, QWidget* parent = nullptr);
 
     void setKind(Kind kind);
+    void setProminent(); // a larger sentence, where the band is the point of its page
     void setText(const QString& sentence, const QString& whatToDo = {});
     // Shows the result of an action. It goes when the language changes, and a success also after kSuccessTime.
     void showResult(Kind kind, const QString& sentence, const QString& whatToDo = {});

@@ -1,7 +1,8 @@
--- needs: console/records/record console/payments/key_requests records/invoice_payments
+-- needs: console/records/record console/payments/key_requests records/invoice_payments records/settled_events records/dispute_events
 -- The events of a record, in no order. A payment also has the requests under the keys of its refunds, captures and cancellations, whose
 -- facts name that operation in `of`, and an event invoice_payment for each other payment of its invoice. A request that got the stored
--- response has its responseStatus while the key is kept. The events `report` and `correction` show how the provider revised it.
+-- response has its responseStatus while the key is kept. The events `report` and `correction` show how the provider revised it,
+-- `line` its settlement lines, and `dispute` the course of its disputes.
 create function console.record_history(id uuid)
     returns table (kind text, facts jsonb, at_us bigint, event_id bigint, operation_id uuid, instance_id uuid, idempotency_key text,
                    merchant_name text)
@@ -15,7 +16,11 @@ declare
     r record;
 begin
     select x.kind, x.merchant_id, x.merchant, x.idempotency_key, x.payment_id into r from console.record x where x.record_id = id;
-    if not found or r.kind = 'dispute' then
+    if not found then
+        return;
+    elsif r.kind = 'dispute' then
+        return query select 'dispute', d.facts, (extract(epoch from d.at) * 1000000)::bigint, d.place, id, null::uuid, null::text, r.merchant
+                       from tekil.dispute_events(r.payment_id) d where d.dispute_id = id;
         return;
     end if;
     return query
@@ -54,12 +59,22 @@ begin
         union all
         select 'correction', jsonb_build_object('outcome', c.outcome, 'amountMinor', c.amount_minor), (extract(epoch from c.at) * 1000000)::bigint,
                0, id, null, r.idempotency_key, r.merchant
-          from tekil.correction c where c.object_id = id)
+          from tekil.correction c where c.object_id = id
+        union all
+        select 'line', l.facts, (extract(epoch from l.at) * 1000000)::bigint, l.place, id, null, r.idempotency_key, r.merchant
+          from tekil.settled_events(r.kind, id, r.payment_id) l
+        union all
+        select 'dispute', d.facts, (extract(epoch from d.at) * 1000000)::bigint, d.place, id, null, r.idempotency_key, r.merchant
+          from tekil.dispute_events(id) d)
     select e.kind, e.facts || case when e.kind in ('claimed', 'replay') then jsonb_strip_nulls(jsonb_build_object('responseStatus', (
                select k.response_status from tekil.idempotency_record k where k.operation_id = e.operation_id))) else '{}' end,
            e.at_us, e.event_id, e.operation_id, e.instance_id, e.idempotency_key, e.merchant_name
       from event e
-     where e.kind <> 'lease_lost' or e.facts ? 'attempt' or not exists (select from event o where o.kind = 'report');
+     where case e.kind when 'lease_lost' then e.facts ? 'attempt' or not exists (select from event o where o.kind = 'report')
+                       -- A line that decided something already has an event.
+                       when 'line' then not exists (select from event o where o.kind = 'settlement'
+                           and (o.facts -> 'file', o.facts -> 'physicalLine') = (e.facts -> 'file', e.facts -> 'physicalLine'))
+                       else true end;
 end
 $$;
 revoke all on function console.record_history(uuid) from public;

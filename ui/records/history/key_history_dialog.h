@@ -4,7 +4,7 @@
 #include "ui/db/session.h"
 #include "ui/widgets/inputs/form_dialog.h"
 
-namespace tekil::ui::payments {
+namespace tekil::ui::history {
 
 class KeyHistoryDialog : public FormDialog {
     Q_OBJECT
@@ -12,4 +12,4 @@ public:
     KeyHistoryDialog(Session* session, const QString& key, QWidget* over);
 };
 
-} // namespace tekil::ui::payments
+} // namespace tekil::ui::history
