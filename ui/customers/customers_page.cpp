@@ -32,7 +32,7 @@ CustomersPage::CustomersPage(Session* session)
     splitter()->setStretchFactor(0, 1);
     splitter()->setStretchFactor(1, 0);
     summary()->setMinimumWidth(px(340));
-    splitter()->setSizes({px(1'000), px(400)});
+    splitter()->setSizes({px(1'000), px(360)});
     connect(table(), &RecordTable::activated, this, &CustomersPage::openRow);
     summary()->hide();
     m_sinceRead.start();
@@ -109,7 +109,7 @@ EmptyText CustomersPage::emptyText() const
 
 QString CustomersPage::countText(std::int64_t count, bool isExact) const
 {
-    return (isExact ? tr("Events: %1") : tr("Events: %1 or more")).arg(formatter().count(count));
+    return (isExact ? tr("Rows: %1") : tr("Rows: %1 or more")).arg(formatter().count(count));
 }
 
 void CustomersPage::retranslate()

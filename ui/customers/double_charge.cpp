@@ -89,7 +89,7 @@ DoubleChargeAnswer answerFor(Verdict verdict)
                 Words::tr("The customer's bank may take a few days to show it.")};
     case Verdict::Repeated: break;
     }
-    return {Quiet, Words::tr("No. Requests were repeated, but no payment was charged more than once."),
+    return {Confirmed, Words::tr("No. Requests were repeated, but no payment was charged more than once."),
             Words::tr("A repeated request never makes a new charge.")};
 }
 
@@ -157,7 +157,7 @@ DoubleChargeAnswer answerFrom(const Rows& findings)
         groups[verdictOf(row)] << row;
     if (groups.empty())
         return {
-            MessageBand::Kind::Quiet, Words::tr("No. No payment was charged more than once."),
+            MessageBand::Kind::Confirmed, Words::tr("No. No payment was charged more than once."),
             Words::tr(
                 "Among the payments with this customer ID or wallet, none has an extra charge and no two look alike.")};
     DoubleChargeAnswer answer = answerFor(groups.begin()->first);

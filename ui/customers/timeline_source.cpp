@@ -4,6 +4,7 @@
 #include "ui/records/cases/case_kinds.h"
 #include "ui/records/operation/operation.h"
 #include "ui/records/payments/stage_words.h"
+#include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
 
@@ -20,8 +21,10 @@ struct Texts {
 // Of customers.timeline.
 enum Field : std::uint8_t {
     Id,
-    Kind,
     SortUs,
+    SortKey,
+    Rank,
+    Kind,
     AtUs,
     Link,
     Status,
@@ -31,41 +34,79 @@ enum Field : std::uint8_t {
     Reference,
     Key,
     Detail,
-    Record
+    ResponseStatus,
+    Times
 };
 
-QString eventText(const QString& kind, const QString& detail)
+QString headingText(const Row& row)
 {
-    if (kind == u"payment"_s)
-        return detail == u"top_up"_s ? Texts::tr("Wallet top-up") : Texts::tr("Payment");
-    if (kind == u"repeat"_s)
-        return Texts::tr("Repeated requests: %1").arg(detail);
+    const QString kind = row.text(Kind), detail = row.text(Detail);
+    const QString title = kind == u"withdrawal"_s ? Texts::tr("Withdrawal %1")
+                          : kind == u"transfer"_s
+                              ? (detail == u"in"_s ? Texts::tr("Transfer in %1") : Texts::tr("Transfer out %1"))
+                          : detail == u"top_up"_s ? Texts::tr("Wallet top-up %1")
+                                                  : Texts::tr("Invoice %1");
+    return title.arg(row.text(Reference)).trimmed();
+}
+
+QString repeatText(const Row& row)
+{
+    const QString kind = row.text(Kind);
+    const QString text = kind == u"refused"_s    ? Texts::tr("Another key")
+                         : kind == u"mismatch"_s ? Texts::tr("Changed request")
+                                                 : Texts::tr("Same key");
+    return row.int64(Times) > 1 ? Texts::tr("%1, %2 times").arg(text, formatter().count(row.int64(Times))) : text;
+}
+
+// Only a heading fills the amount column, so that the amounts of a group cannot be mistaken for several charges.
+QString eventText(const Row& row)
+{
+    const QString kind = row.text(Kind), detail = row.text(Detail);
+    const auto with = [&row](const QString& word, int sign = 1) -> QString {
+        return word + u' '
+               + formatter().amount(sign * row.int64Or(Minor, 0), static_cast<int>(row.int64Or(Exponent, 2)));
+    };
+    if (!row.isNull(Times))
+        return repeatText(row);
+    if (kind == u"payment"_s || kind == u"request"_s)
+        return with(kind == u"payment"_s ? Texts::tr("Payment") : Texts::tr("Request"));
     if (kind == u"refund"_s)
-        return detail.isEmpty() ? Texts::tr("Refund") : Texts::tr("Refund of an extra charge");
-    if (kind == u"capture"_s || kind == u"cancellation"_s)
-        return payments::stepName(kind);
+        return with(detail.isEmpty() ? Texts::tr("Refund") : Texts::tr("Refund of an extra charge"), -1);
     if (kind == u"case"_s)
         return Texts::tr("Case: %1").arg(cases::caseWords(detail).name);
-    if (kind == u"transfer"_s)
-        return detail == u"in"_s ? Texts::tr("Transfer in") : Texts::tr("Transfer out");
-    if (kind == u"withdrawal"_s)
-        return Texts::tr("Withdrawal");
-    if (kind == u"dispute"_s)
-        return Texts::tr("Dispute");
-    return kind == u"debt"_s ? Texts::tr("Debt") : Texts::tr("Wallet opened");
+    if (kind == u"dispute"_s || kind == u"debt"_s)
+        return with(kind == u"debt"_s ? Texts::tr("Debt") : Texts::tr("Dispute"));
+    if (kind == u"wallet"_s)
+        return Texts::tr("Wallet %1 opened").arg(row.text(Reference));
+    return kind == u"cancellation"_s ? payments::stepName(kind) : with(payments::stepName(kind));
+}
+
+StateWord repeatState(const Row& row)
+{
+    const QString kind = row.text(Kind);
+    const QString word = kind == u"duplicate"_s       ? Texts::tr("409 in progress")
+                         : kind == u"refused"_s       ? Texts::tr("409 invoice paid")
+                         : kind == u"mismatch"_s      ? Texts::tr("422 other payload")
+                         : row.isNull(ResponseStatus) ? Texts::tr("response replayed")
+                                                      : Texts::tr("%1 replayed").arg(row.int64(ResponseStatus));
+    return {Shape::Finalized, word, kind};
 }
 
 StateWord eventState(const QString& kind, const QString& status)
 {
+    // A successful authorization or checkout has charged nothing yet.
+    if (status == u"Completed"_s && (kind == u"authorization"_s || kind == u"checkout"_s))
+        return {Shape::Finalized, kind == u"checkout"_s ? Texts::tr("Page created") : wordOf(Shape::Authorized),
+                status};
     if (const auto shape = statusFromName(status))
         return {*shape, wordOf(*shape), status};
-    if (kind == u"withdrawal"_s)
+    if (kind == u"request"_s)
         return statusWord(status);
+    if (kind == u"dispute"_s)
+        return statusWord(QString(status.left(1).toUpper() + status.mid(1)));
     if (status == u"open"_s)
         return {kind == u"wallet"_s ? Shape::Completed : Shape::Warning, Texts::tr("Open", "a status"), status};
     const QHash<QString, std::pair<Shape, QString>> states{
-        {u"repeated"_s, {Shape::Finalized, Texts::tr("No new charge")}},
-        {u"refused"_s, {Shape::Finalized, Texts::tr("No new charge")}},
         {u"resolved"_s, {Shape::Completed, Texts::tr("Resolved")}},
         {u"closed"_s, {Shape::Released, Texts::tr("Closed")}},
         {u"incurred"_s, {Shape::Warning, Texts::tr("Incurred")}},
@@ -76,22 +117,34 @@ StateWord eventState(const QString& kind, const QString& status)
     return {shape, word, status};
 }
 
+StateWord rowState(const Row& row)
+{
+    if (row.text(Rank) == u"heading"_s)
+        return statusWord(row.text(Status));
+    if (!row.isNull(Times))
+        return repeatState(row);
+    StateWord state = eventState(row.text(Kind), row.text(Status));
+    if (!row.isNull(ResponseStatus))
+        state.word = QString::number(row.int64(ResponseStatus)) + u' ' + state.word;
+    return state;
+}
+
 } // namespace
 
 QVector<Column> timelineColumns()
 {
-    return {{u"time"_s, Texts::tr("Time"), ColumnKind::Time, 130, false, true, false},
-            {u"event"_s, Texts::tr("Event"), ColumnKind::Text, 160, false, false, false},
-            {u"key"_s, Texts::tr("Idempotency key"), ColumnKind::Key, 170, false, false, false},
-            {u"state"_s, Texts::tr("Status"), ColumnKind::State, 150},
-            {u"amount"_s, Texts::tr("Amount"), ColumnKind::Money, 88},
-            {u"currency"_s, {}, ColumnKind::Currency, 44},
-            {.id = u"reference"_s, .title = Texts::tr("Reference"), .width = 110, .dropOrder = 1}};
+    return {
+        {u"event"_s, Texts::tr("Invoice and requests"), ColumnKind::Text, 204, false, false, false},
+        {u"time"_s, Texts::tr("Time"), ColumnKind::Time, 130, false, false, false},
+        {.id = u"key"_s, .title = Texts::tr("Idempotency key"), .kind = ColumnKind::Key, .width = 130, .dropOrder = 1},
+        {u"state"_s, Texts::tr("Status or response"), ColumnKind::State, 160},
+        {u"amount"_s, Texts::tr("Net paid"), ColumnKind::Money, 88},
+        {u"currency"_s, {}, ColumnKind::Currency, 44}};
 }
 
 QString linkOfRow(const QString& rowId)
 {
-    return rowId.section(u' ', rowId.startsWith(u"refund/") ? 0 : -1).section(u' ', 0, 0);
+    return rowId.section(u' ', -1);
 }
 
 std::optional<QVector<Query>> TimelineSource::queriesFor(const PageRequest& request) const
@@ -107,20 +160,19 @@ std::optional<QVector<Query>> TimelineSource::queriesFor(const PageRequest& requ
 
 RecordRow TimelineSource::rowOf(const Row& row) const
 {
-    const auto text = [&row](Field field) { return row.isNull(field) ? QVariant() : QVariant(row.text(field)); };
-    const Operation record = operationOf(jsonOf(row.text(Record)));
-    const QVariant amount = !row.isNull(Record) ? QVariant::fromValue(record.amount())
-                            : row.isNull(Minor) || row.isNull(Exponent)
-                                ? QVariant()
-                                : QVariant::fromValue(Amount{row.int64(Minor), static_cast<int>(row.int64(Exponent)),
-                                                             row.text(Currency)});
-    const StateWord state = row.isNull(Record) ? eventState(row.text(Kind), row.text(Status))
-                                               : statusWord(record.shownStatus);
+    const bool isHeading = row.text(Rank) == u"heading"_s;
+    const QVariant net = isHeading ? QVariant::fromValue(Amount{row.int64(Minor), static_cast<int>(row.int64(Exponent)),
+                                                                row.text(Currency)})
+                                   : QVariant();
     // Several rows can open one record.
-    return {row.text(Id) == row.text(Link) ? row.text(Id) : row.text(Id) + u' ' + row.text(Link),
-            QString::number(row.int64(SortUs)) + u' ' + row.text(Id),
-            {qint64{row.int64(AtUs)}, eventText(row.text(Kind), row.text(Detail)), text(Key),
-             QVariant::fromValue(state), amount, row.text(Currency), text(Reference)}};
+    return {.id = row.text(Id) + u' ' + row.text(Link),
+            .cursor = QString::number(row.int64(SortUs)) + u' ' + row.text(SortKey),
+            .cells = {isHeading ? headingText(row) : eventText(row), qint64{row.int64(AtUs)},
+                      row.isNull(Key) ? QVariant() : QVariant(row.text(Key)), QVariant::fromValue(rowState(row)), net,
+                      isHeading ? QVariant(row.text(Currency)) : QVariant()},
+            .rank = isHeading                       ? RowRank::Heading
+                    : row.text(Rank) == u"nested"_s ? RowRank::Nested
+                                                    : RowRank::Plain};
 }
 
 } // namespace tekil::ui::customers

@@ -1,4 +1,4 @@
-// The rows of a customer's timeline.
+// The rows of a customer's history: a heading for each invoice, with its requests and their responses beneath it.
 #pragma once
 
 #include "ui/db/list_source.h"

@@ -20,6 +20,7 @@ struct RecordRow {
     QString cursor;
     QVector<QVariant> cells; // one per column, of the kind's type
     bool pending = false;
+    RowRank rank = RowRank::Plain;
 };
 
 struct PageQuery {
@@ -101,6 +102,7 @@ public:
     QString recordId(int row) const override;
     QVariant raw(int row, int column) const override;
     bool isPending(int row) const override;
+    RowRank rank(int row) const override { return m_rows.at(static_cast<std::size_t>(row)).rank; }
     int rowOf(const QString& id) const override;
     RecordStatus status() const override { return m_status; }
     std::optional<RecordTotal> total() const override { return m_total; }

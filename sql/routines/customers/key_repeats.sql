@@ -5,7 +5,7 @@ as $$
     select sum(coalesce((e.facts ->> 'times')::bigint, 1))::bigint, max(e.at)
       from (select k.facts, k.at from tekil.key_event k
              where k.merchant_id = merchant and k.idempotency_key = key collate "C" and k.operation_id = operation
-               and k.kind in ('replay', 'duplicate', 'mismatch') limit 1000) e
+               and k.kind in ('replay', 'duplicate', 'mismatch')) e
     having count(*) > 0
 $$;
 revoke all on function tekil.key_repeats(bigint, text, uuid) from public;

@@ -1,4 +1,5 @@
 // The Customers page: how it is reached, what its timeline holds, and its answer to "Was I charged twice?".
+#include "tests/support/staged_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
@@ -99,13 +100,58 @@ private Q_SLOTS:
         expect(u"Yes. The provider made an extra charge"_s, u"charged it a second time. It has not been refunded."_s);
         expect(u"Yes."_s, u"the payment failed, but the provider charged it."_s);
         QCOMPARE(events().count(u"Case: "_s), 2);
-        QVERIFY(events().contains(u"Repeated requests: 3"_s));
+        QVERIFY(events().contains(u"Same key, 3 times"_s));
         shootScreens(*m_window, u"customer"_s);
         setLanguage(Language::Turkish);
         settle();
         const QString turkish = events();
         setLanguage(Language::English);
-        QVERIFY2(turkish.contains(u"Yinelenen istek: 3"_s), qPrintable(turkish));
+        QVERIFY2(turkish.contains(u"Aynı anahtar, 3 kez"_s), qPrintable(turkish));
+    }
+
+    void anInvoiceIsOneGroupWithOneAmount()
+    {
+        const StagedSeed staged(m_console->database());
+        const std::string hold = staged.hold("H", 90'000);
+        staged.startStep(hold, "capture", "61234");
+        staged.endStep(hold, "captured");
+        pay("Failed", "7", 5'000);
+        pay("Completed", "8", 100);
+        const std::string paid = m_console->seed().payment("Completed", "7b", 5'000);
+        forced("update tekil.payment set merchant_id = 1, invoice_id = rtrim(invoice_id, 'b')");
+        m_console->seed().approve("finance1", m_console->seed().request("operations1", "reverse_payment", paid, 1'000));
+        m_console->seed().executeActions();
+        m_console->seed().endRefunds("refunded");
+        m_console->sql("insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind) select 1, "
+                       "'shop-7b', '"
+                       + paid + "', unnest('{replay,replay,mismatch}'::text[])");
+        m_window = m_console->signInAt(u"customers"_s, u"support1"_s);
+        open("payment/" + paid);
+        const RecordModel* model = page()->model();
+        QStringList rows;
+        for (int row = 0; row < model->rowCount(); ++row) {
+            QStringList cells;
+            for (const QString& column : {u"event"_s, u"state"_s, u"amount"_s})
+                if (model->raw(row, model->columnOf(column)).isValid())
+                    cells << model->index(row, model->columnOf(column)).data().toString();
+            rows << (model->rank(row) == RowRank::Nested ? u"  "_s : QString()) + cells.join(u" | "_s);
+        }
+        QCOMPARE(rows.join(u'\n'), u"Invoice 7 | Partly refunded | 40.00\n"
+                                   "  Payment 50.00 | 402 Failed\n"
+                                   "  Payment 50.00 | 201 Completed\n"
+                                   "  Refund −10.00 | Completed\n"
+                                   "  Same key, 2 times | 201 replayed\n"
+                                   "  Changed request | 422 other payload\n"
+                                   "Invoice 8 | Completed | 1.00\n"
+                                   "  Payment 1.00 | 201 Completed\n"
+                                   "Invoice H | Completed | 612.34\n"
+                                   "  Authorization 900.00 | 201 Authorized\n"
+                                   "  Capture 612.34 | Completed"_s);
+        m_window->resize(1366, 768);
+        settle();
+        for (const QString& column : {u"event"_s, u"key"_s, u"state"_s, u"amount"_s})
+            QVERIFY2(page()->table()->isColumnShown(column), qPrintable(column));
+        shootScreens(*m_window, u"customer-invoices"_s);
     }
 
     void aLateChargeAloneIsNotCalledADoubleCharge()
@@ -143,10 +189,13 @@ private Q_SLOTS:
         forced("update tekil.payment set customer_id = 'C-7' where invoice_id = 'A3'");
         m_window->topBar()->findBox()->focusFind();
         typeInto(m_window->topBar()->findBox()->field(), u"C-20418"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(events(), u"Case: Chargeback, Dispute, Refund, Payment, Payment"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            events(),
+            u"Invoice A2, Payment 1,000.00, Invoice A1, Payment 1,000.00, Refund −1.00, Dispute 1,000.00, Case: Chargeback"_s,
+            kWait);
         QCOMPARE(m_window->page(), page());
         QVERIFY(!textsUnder(page()).contains(u"20418"_s));
-        for (const auto& [row, target] : {std::pair(0, u"reconciliation"_s), {1, u"record"_s}, {2, u"record"_s}}) {
+        for (const auto& [row, target] : {std::pair(6, u"reconciliation"_s), {5, u"record"_s}, {4, u"record"_s}}) {
             m_window->showPage(u"customers"_s);
             page()->table()->select(page()->model()->recordId(row));
             QTest::keyClick(page()->table()->mainView(), Qt::Key_Return);
@@ -173,7 +222,9 @@ private Q_SLOTS:
         for (const std::string& id : std::vector<std::string>{"101", "T-1", "W-1", unnamed})
             QCOMPARE(found(id), u"Customer C-20418 shop;"_s);
         open("payment/" + unnamed);
-        QCOMPARE(events().section(u", "_s, 1), u"Withdrawal, Transfer out, Payment, Payment, Debt, Wallet opened"_s);
+        QCOMPARE(events().section(u", "_s, 1),
+                 u"Withdrawal W-1, Request 0.05, Transfer out T-1, Request 0.05, Invoice 2, Payment 2.00, Invoice 1, "
+                 "Payment 1.00, Debt 12.50, Wallet 101 opened"_s);
         QCOMPARE(page()->summary()->wallets()->links().value(0).text,
                  u"Wallet 101: 8,999,997.00 TRY available · owes 12.50 TRY"_s);
         shootScreens(*m_window, u"customer-wallet"_s);
@@ -196,7 +247,8 @@ private Q_SLOTS:
         m_console->seed().executeActions();
         // Seven at a time have the same instant.
         forced("insert into tekil.payment select (jsonb_populate_record(p, jsonb_build_object('operation_id', "
-               "gen_random_uuid(), 'amount_minor', 1000 + i, 'created_at', now() + i / 7 * interval '1 s'))).* "
+               "gen_random_uuid(), 'invoice_id', i, 'amount_minor', 1000 + i, 'created_at', now() + i / 7 * interval "
+               "'1 s'))).* "
                "from tekil.payment p, generate_series(1, 650) i where p.invoice_id = 'refunded'");
         m_window = m_console->signInAt(u"customers"_s, u"support1"_s);
         open("payment/" + refunded);
@@ -205,11 +257,14 @@ private Q_SLOTS:
             page()->model()->fetchMore({});
             settle();
         }
-        QCOMPARE(page()->model()->rowCount(), 653);
+        QCOMPARE(page()->model()->rowCount(), 2 * 652 + 1);
         const std::string timeline = "select count(distinct id) from console.customer_timeline('payment/" + refunded;
-        QCOMPARE(m_console->sql(timeline + "', null, true, null)"), "653"); // as an export reads it
+        QCOMPARE(m_console->sql(timeline + "', null, true, null)"), "653");
         QCOMPARE(m_console->sql(timeline + "', null, false, 653)"), "653");
-        QVERIFY(events().endsWith(u"Refund, Payment, Payment"_s));
+        QCOMPARE(m_console->sql("select count(distinct id) from console.customer_invoices('payment/" + refunded
+                                + "', null, false, null)"),
+                 "1305");
+        QVERIFY(events().endsWith(u"Invoice refunded, Payment 3.00, Refund −1.00, Invoice old, Payment 1.00"_s));
         QVERIFY(answer().contains(u"Invoice old"_s));
         QVERIFY(textsUnder(page()).contains(u"Checked: the payments since"_s));
     }

@@ -4,6 +4,7 @@
 #include "tests/ui/walk/confined_demo.h"
 #include "tests/ui/walk/operators.h"
 #include "ui/actions/request_detail.h"
+#include "ui/records/history/key_history_view.h"
 #include "ui/reports/report.h"
 #include "ui/shell/appearance.h"
 #include "ui/widgets/panels/inspector_header.h"
@@ -30,6 +31,52 @@ class DemoRecordsTest : public QObject {
             "where created_at < now() - interval '5 min' and status <> 'Processing' "
             "order by kind, shown_status, amount_minor = requested_minor, created_at)");
     }
+    QStringList keysWithEveryKindOfEvent() const
+    {
+        return listed(
+            "select distinct on (e.kind) e.operation_id from tekil.key_event e join tekil.payment using (operation_id) "
+            "where e.at < now() - interval '5 min' and status <> 'Unknown' order by e.kind, e.at");
+    }
+    // The kinds of a record's events, oldest first, and a retry as often as it came.
+    QStringList storedEvents(const payments::PaymentRecord& record) const
+    {
+        const std::string events = R"(
+            with r as (select * from console.record where record_id = '@'),
+            child as (select refund_id as id, merchant_key as key, created_at from tekil.refund
+                       where '@' in (operation_id, refund_id) and merchant_key is not null
+                      union all
+                      select operation_id, merchant_key, created_at from tekil.payment_step
+                       where payment_id = '@' and operation_id <> '@' and merchant_key is not null),
+            e (at, place, kind, facts) as (
+                select k.at, k.event_id, k.kind, k.facts from r join tekil.key_history k using (merchant_id, idempotency_key)
+                 where r.kind <> 'refund'
+                union all
+                select k.at, k.event_id, k.kind, k.facts from r join tekil.key_history k on k.operation_id = r.payment_id
+                 where r.kind = 'refund' and k.facts ->> 'refundId' = '@'
+                union all select created_at, 0, 'claimed', '{}' from child
+                union all
+                select k.at, k.event_id, k.kind, k.facts from child c join tekil.key_event k on k.idempotency_key = c.key
+                 where k.kind in ('replay', 'duplicate', 'mismatch')
+                union all select at, event_id, kind, facts from tekil.key_event where facts ->> 'firstOperationId' = '@'
+                union all
+                select q.at, 0, 'refusal', jsonb_build_object('times', q.times)
+                  from r join tekil.refused_request q using (merchant_id, idempotency_key)
+                union all
+                select p.created_at, 0, 'invoice_payment', '{}' from r join tekil.payment p
+                    on (p.merchant_id, p.invoice_id) = (r.merchant_id, r.reference) and p.operation_id <> '@'
+                 where r.kind = 'payment'
+                union all select at, 0, 'correction', '{}' from tekil.correction where object_id = '@'
+                union all
+                select at, 0, 'report', '{}' from tekil.judged_report
+                 where '@' in (owner_id, object_id) and verdict in ('contradiction', 'stale')
+                union all
+                select t, 9e18, 'dispute', '{}' from tekil.dispute d, unnest(array[opened_at, closed_at] || array(
+                    select posted_at from tekil.dispute_posting p join tekil.ledger_transaction using (transaction_id)
+                     where p.dispute_id = d.dispute_id)) t
+                 where '@' in (d.operation_id, d.dispute_id) and t is not null)
+            select kind from e, generate_series(1, coalesce((facts ->> 'times')::int, 1)) order by at, place)";
+        return listed(QString::fromStdString(events).replace(u'@', record.operationId).toStdString());
+    }
     payments::PaymentRecord open(const QString& id) const
     {
         m_window->showPage(u"record"_s);
@@ -43,7 +90,7 @@ class DemoRecordsTest : public QObject {
         settle();
         const RecordModel* model = static_cast<ListPage*>(m_window->page())->model();
         for (int row = 0; row < model->rowCount(); ++row)
-            if (model->recordId(row).section(u' ', 0, 0).section(u'/', 1) == id || model->recordId(row) == id)
+            if (model->recordId(row).endsWith(id))
                 return model->index(row, model->columnOf(u"state"_s)).data().toString() + u' '
                        + amountText(model->raw(row, model->columnOf(u"amount"_s)).value<Amount>());
         return u"not listed"_s;
@@ -151,7 +198,12 @@ private Q_SLOTS:
                 for (auto* events = static_cast<ListPage*>(m_window->page())->model(); events->canFetchMore({});
                      settle())
                     events->fetchMore({});
-                QCOMPARE(rowOf(id), both);
+                // The heading of an invoice has the status of the payment that paid it, and what is left of its amount.
+                if (record.isPayment() && record.state != tekil::PaymentState::Failed)
+                    QCOMPARE(rowOf(id),
+                             status + u' ' + amountText({record.cost.netMinor, record.exponent, record.currency}));
+                else
+                    QVERIFY2(rowOf(id) != u"not listed", qPrintable(both));
             }
             if (record.isPayment() && record.merchantStatus == u"Completed")
                 QVERIFY2(isInStatement(record), qPrintable(both));
@@ -160,6 +212,43 @@ private Q_SLOTS:
         for (const QString& wanted :
              u"ChargedTwice Disputed ChargedBack PartlyRefunded Adjusted Returned Unknown"_s.split(u' '))
             QVERIFY2(statuses.contains(wanted), qPrintable(wanted));
+    }
+
+    // The expected events are read from the tables, not through the console's functions.
+    void theKeyHistoryHasExactlyTheStoredEventsInOrder()
+    {
+        QSet<QString> kinds;
+        for (const QString& id : unusualRecords() + keysWithEveryKindOfEvent()) {
+            const payments::PaymentRecord record = open(id);
+            const history::KeyHistoryView* view = recordIn(m_window.get())->keyHistory();
+            QCOMPARE(view->diagram()->model()->rowCount(), view->steps().size());
+            QStringList drawn;
+            std::int64_t before = 0;
+            for (const history::HistoryStep& step : view->steps()) {
+                QVERIFY2(!step.lines.isEmpty() && step.atUs >= before && step.text != step.event.kind,
+                         qPrintable(step.text));
+                before = step.atUs;
+                kinds << step.event.kind;
+                if (!step.event.kind.isEmpty() && step.event.kind != u"line")
+                    drawn << QStringList(step.times, step.event.kind);
+            }
+            const QStringList stored = storedEvents(record);
+            QVERIFY2(drawn == stored,
+                     qPrintable(record.kind + u": "_s + drawn.join(u' ') + u" / "_s + stored.join(u' ')));
+            for (const QString& line :
+                 listed("select physical_line from tekil.settlement_match m join tekil.settlement_line "
+                        "using (line_id) where '"
+                        + id.toStdString() + "' in (m.payment_id, m.leg_id)"))
+                QVERIFY2(std::ranges::any_of(view->steps(),
+                                             [&](const history::HistoryStep& step) {
+                                                 return step.event.facts[u"physicalLine"].toInteger()
+                                                        == line.toLongLong();
+                                             }),
+                         qPrintable(id + u" line "_s + line));
+        }
+        for (const QString& wanted :
+             u"no_answer inquiry replay mismatch refund dispute line settlement transfer withdrawal step"_s.split(u' '))
+            QVERIFY2(kinds.contains(wanted), qPrintable(wanted));
     }
 
     void anApprovalAgreesWithItsPayment()

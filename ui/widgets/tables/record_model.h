@@ -56,6 +56,9 @@ struct Column {
     bool whole = false;      // words that are figures, as an account's number: never cut
 };
 
+// In a list of groups, a heading is bold, and the rows beneath it are indented.
+enum class RowRank : std::uint8_t { Plain, Heading, Nested };
+
 enum RecordRole : int {
     RawRole = Qt::UserRole + 1, // the typed value
     RecordIdRole,               // QString
@@ -87,6 +90,7 @@ public:
     virtual QString recordId(int row) const = 0;
     virtual QVariant raw(int row, int column) const = 0;
     virtual bool isPending(int) const { return false; }
+    virtual RowRank rank(int) const { return RowRank::Plain; }
     virtual int rowOf(const QString& id) const; // -1 when it is not in the window
 
     virtual RecordStatus status() const { return {}; }

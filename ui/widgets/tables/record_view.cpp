@@ -96,17 +96,23 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
         return;
     const Tokens& t = tokensFor(view);
     const Column& column = model->columns().at(index.column());
+    const RowRank rank = model->rank(index.row());
     const bool selected = option.state.testFlag(QStyle::State_Selected);
     if (selected)
         painter->fillRect(option.rect, t.selection);
     else if (view->hoverRow() == index.row() || m_marks->isMarked(model->recordId(index.row()), index.column()))
         painter->fillRect(option.rect, t.hover);
+    else if (rank == RowRank::Nested)
+        painter->fillRect(option.rect, t.sunken);
     drawHairline(*painter, option.rect, Qt::BottomEdge, t.line);
+    if (rank != RowRank::Plain && !index.data(RawRole).isValid()) // a group's rows fill different columns
+        return;
 
     const int baseline = baselineOf(option.rect);
     const int left = column.kind == ColumnKind::Currency ? px(2)
                                                          : leftPadding(*view->horizontalHeader(), index.column());
-    const QRect cell = option.rect.adjusted(left, 0, -px(8), 0);
+    const int indent = rank == RowRank::Nested && column.kind == ColumnKind::Text ? px(16) : 0;
+    const QRect cell = option.rect.adjusted(left + indent, 0, -px(8), 0);
     if (column.kind == ColumnKind::State || column.kind == ColumnKind::Reservation)
         paintState(*painter, cell, baseline, index, t);
     else
@@ -150,7 +156,9 @@ void RecordDelegate::paintText(QPainter& painter, const QRect& cell, int baselin
                                const Column& column, const Tokens& t) const
 {
     const bool attention = column.kind == ColumnKind::Id && index.data(AttentionRole).toBool();
-    const QFont font = fontOf(column, attention);
+    const bool isHeading = static_cast<const RecordModel*>(index.model())->rank(index.row()) == RowRank::Heading
+                           && (column.kind == ColumnKind::Text || column.kind == ColumnKind::Money);
+    const QFont font = isHeading ? faceFont(Face::Body, QFont::Bold) : fontOf(column, attention);
     const QFontMetricsF metrics(font);
     // References and the names of files and accounts differ at the end.
     const bool isReference = column.id == u"invoice" || column.id == u"reference";

@@ -1,4 +1,4 @@
--- needs: console/version customers/customer_of customers/customer_recent customers/customer_events
+-- needs: console/version customers/customer_of customers/customer_recent customers/customer_events customers/wallet_events
 -- A customer's timeline from `start_us` on (null: from its end), back or forward in time. The rows come in no order, and include at
 -- least the next `most` by sort_us; null means all. `anchor` is as for tekil.customer_of. `link` is the record that a row opens.
 create function console.customer_timeline(anchor text, start_us bigint, goes_back boolean, most bigint)
@@ -36,21 +36,7 @@ begin
             union all
             select x.* from tekil.customer_payments(c, recent, 'infinity') p, tekil.payment_events(p.paid) x
             union all
-            select x.* from tekil.account a
-             cross join lateral (
-                select 'account/' || a.account_id, 'wallet', a.created_at, a.created_at, 'account/' || a.account_id, a.status,
-                       null::bigint, a.currency, a.account_id::text, null::text, null::text
-                union all
-                select 'debt/' || d.transaction_id, 'debt', t.posted_at, t.posted_at, 'account/' || a.account_id, d.cause,
-                       abs(d.amount_minor), a.currency, a.account_id::text, null, null
-                  from tekil.debt_change d
-                 cross join lateral (select y.posted_at from tekil.ledger_transaction y where y.transaction_id = d.transaction_id offset 0) t
-                 where d.account_id = a.account_id
-                union all
-                select 'case/' || k.case_id, 'case', k.opened_at, k.opened_at, 'case/' || k.case_id, k.state, k.at_risk_minor, k.currency,
-                       a.account_id::text, null, k.kind
-                  from tekil.reconciliation_case k where k.subject = md5('debt ' || a.account_id)::uuid and k.operation_id is null) x
-             where a.account_id = any (c.wallets)) e
+            select x.* from tekil.wallet_events(c) x) e
       left join tekil.currency u on u.code = e.currency;
 end
 $$;
