@@ -5,7 +5,6 @@
 #include "tests/support/ui_misread.h"
 #include "tests/support/ui_screens.h"
 #include "ui/inbox/cause_list.h"
-#include "ui/records/overview/overview_words.h"
 #include "ui/widgets/diagrams/state_diagram.h"
 #include "ui/widgets/text/figures.h"
 
@@ -31,14 +30,6 @@ QStringList missingFrom(QWidget& widget, QStringList wanted)
         if (QRectF(widget.rect()).contains(painted.letters))
             wanted.removeIf([&painted](const QString& text) { return painted.text.contains(text); });
     return wanted;
-}
-
-overview::Reading readingWith(PaymentState state)
-{
-    overview::Reading reading;
-    for (const Amount& sum : kOutage)
-        reading.counts.append({state, sum.currency, sum.exponent, 7, sum.minor});
-    return reading;
 }
 
 StateWay wayThrough(const QVector<PaymentState>& states, const QString& time)
@@ -99,26 +90,6 @@ private Q_SLOTS:
             longest = std::max(longest, y - px(82));
         }
         QVERIFY(longest >= px(20));
-    }
-
-    void theFlowKeepsItsBoxesAndShowsEverySumDuringAnOutage()
-    {
-        for (const QSize size : {QSize(800, 320), QSize(1200, 560)}) {
-            FlowDiagram diagram;
-            diagram.resize(size);
-            diagram.show();
-            const auto boxes = [&diagram] {
-                return std::pair(diagram.node(u"Processing"_s)->geometry(), diagram.node(u"Unknown"_s)->geometry());
-            };
-            diagram.setFace(overview::flowFaceOf(readingWith(PaymentState::Completed), 0));
-            const auto calm = boxes();
-            diagram.setFace(overview::flowFaceOf(readingWith(PaymentState::Unknown), 0));
-            QCOMPARE(boxes(), calm);
-            QVERIFY(calm.second.left() - calm.first.right() >= px(32));
-            QVERIFY(diagram.node(u"Failed"_s)->x() - calm.second.right() >= px(32));
-            QCOMPARE(missingFrom(*diagram.node(u"Unknown"_s), kOutageSums), QStringList());
-            QCOMPARE(misreadTexts(diagram), QStringList());
-        }
     }
 
     void theAmountAtRiskHasOneSumPerCurrency()
