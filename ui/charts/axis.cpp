@@ -21,7 +21,7 @@ constexpr auto kTimeSteps = std::to_array<std::int64_t>(
      kMinute,    2 * kMinute, 5 * kMinute, 10 * kMinute, 15 * kMinute, 30 * kMinute,
      kHour,      2 * kHour,   3 * kHour,   6 * kHour,    12 * kHour,   kDay,
      2 * kDay,   7 * kDay,    14 * kDay,   kMonth,       2 * kMonth,   3 * kMonth,
-     6 * kMonth, 12 * kMonth});
+     6 * kMonth, 12 * kMonth, 24 * kMonth, 60 * kMonth});
 
 QDateTime localTime(std::int64_t second)
 {
@@ -53,7 +53,7 @@ QVector<std::int64_t> roundTimes(TimeRange range, std::int64_t step)
     const QDate last = localTime(range.until).date();
     for (QDate day = localTime(range.from - 1).date().addDays(1); day <= last; day = day.addDays(1))
         if (step < kMonth ? day.toJulianDay() % (step / kDay) == 0 // weeks start on Monday
-                          : day.day() == 1 && (day.month() - 1) % (step / kMonth) == 0)
+                          : day.day() == 1 && (day.year() * 12 + day.month() - 1) % (step / kMonth) == 0)
             times << day.startOfDay(formatter().zone()).toSecsSinceEpoch();
     return times;
 }
@@ -76,6 +76,26 @@ QVector<Tick> valueTicks(std::int64_t highest, Unit unit, int intervals)
         const std::int64_t value = ticks.last().at + step;
         ticks.append({value, valueText(value, unit, scale)});
     }
+    return ticks;
+}
+
+QVector<Tick> valueTicks(std::int64_t lowest, std::int64_t highest, int intervals,
+                         const std::function<QString(std::int64_t)>& textOf)
+{
+    constexpr std::int64_t kFarthest = 1'000'000'000'000'000'000; // so that no tick overflows
+    const std::int64_t below = -std::clamp<std::int64_t>(lowest, -kFarthest, 0);
+    const std::int64_t above = std::clamp<std::int64_t>(highest, below == 0 ? 1 : 0, kFarthest);
+    const auto stepsOver = [](std::int64_t length, std::int64_t step) { return (length + step - 1) / step; };
+    const auto roundStep = [&] {
+        for (std::int64_t power = 1;; power *= 10)
+            for (const int factor : {1, 2, 5})
+                if (stepsOver(below, factor * power) + stepsOver(above, factor * power) <= std::max(intervals, 2))
+                    return factor * power;
+    };
+    const std::int64_t step = roundStep();
+    QVector<Tick> ticks;
+    for (std::int64_t i = -stepsOver(below, step); i <= stepsOver(above, step); ++i)
+        ticks.append({i * step, textOf(i * step)});
     return ticks;
 }
 

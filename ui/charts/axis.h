@@ -16,6 +16,10 @@ struct Tick {
 // From zero to the first tick at or above `highest`, in at most `intervals` steps of 1, 2 or 5 times a power of ten.
 QVector<Tick> valueTicks(std::int64_t highest, Unit unit, int intervals);
 
+// Whole ticks of 1, 2 or 5 times a power of ten that include zero and cover both values.
+QVector<Tick> valueTicks(std::int64_t lowest, std::int64_t highest, int intervals,
+                         const std::function<QString(std::int64_t)>& textOf);
+
 // Whole seconds, minutes, hours, days or months of the display time zone: the finest whose labels fit in `width`.
 QVector<Tick> timeTicks(TimeRange range, int width, const std::function<int(const QString&)>& widthOfLabel);
 

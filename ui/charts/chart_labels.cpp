@@ -5,9 +5,11 @@
 #include "ui/widgets/theme/state_shape.h"
 
 #include <QPainter>
+#include <QPainterPath>
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace tekil::ui::charts {
 
@@ -45,33 +47,65 @@ QRect labelBox(const QString& text, qreal x, const QRect& row)
     return {std::min(std::max(qRound(x) - width / 2, row.left()), row.right() - width), row.top(), width, row.height()};
 }
 
+// An alarm is a triangle, an import an arrow that points down, and a restart a ring.
+void drawMark(QPainter& painter, QPointF centre, const Mark& mark, const Tokens& tokens)
+{
+    const qreal r = px(4);
+    QPainterPath path;
+    if (mark.kind == Mark::Kind::Alarm) {
+        path.addPolygon(QPolygonF({{0, -r}, {r + 0.5, r}, {-r - 0.5, r}}));
+        painter.fillPath(path.translated(centre), hueOf(alarmShape(mark.priority), tokens));
+        return;
+    }
+    if (mark.kind == Mark::Kind::Import) {
+        path.addPolygon(QPolygonF({{0, -r}, {0, r}}));
+        path.addPolygon(QPolygonF({{1 - r, 1}, {0, r}, {r - 1, 1}}));
+    } else {
+        path.addEllipse(QPointF(), r - 1, r - 1);
+    }
+    painter.strokePath(path.translated(centre), QPen(tokens.ink2, 1.3, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+}
+
 } // namespace
 
-ChartLabels::ChartLabels(const Plot& plot, QSize size, std::optional<std::int64_t> crosshair)
-    : m_plot(plot), m_crosshair(crosshair), m_title(px(16), px(6), size.width() - px(28), px(20)),
-      m_headline(m_title.left(), m_title.bottom() + 1, m_title.width(), px(24))
+ChartLabels::ChartLabels(const Plot& plot, QSize size, std::optional<std::int64_t> crosshair, bool isTile)
+    : m_plot(plot), m_crosshair(crosshair), m_isTile(isTile), m_title(px(16), px(6), size.width() - px(30), px(20)),
+      m_headline(m_title.left(), m_title.bottom() + 1, m_title.width(), plot.hasHeadline ? px(24) : 0)
 {
     int top = m_headline.bottom() + 1;
-    if (hasLegend()) {
-        const auto entries = static_cast<int>(plot.lines.size());
-        int wanted = 0; // for the longest label with its mark and a value
-        for (const Line& line : plot.lines)
-            wanted = std::max(wanted, px(84) + QFontMetrics(faceFont(Face::Small)).horizontalAdvance(line.label));
-        const int fitting = std::max((m_title.width() + px(8)) / wanted, 1), rows = (entries + fitting - 1) / fitting;
-        m_legendColumns = (entries + rows - 1) / rows;
-        m_firstEntry = QRect(m_title.left() - px(4), top,
-                             std::min((m_title.width() + px(8)) / m_legendColumns, std::max(wanted, px(160))),
-                             px(rows == 1 ? 22 : 18));
-        top += rows * m_firstEntry.height();
-    }
-    top += px(9); // for the upper half of the highest tick's label
-    const int bottom = size.height() - px(22);
-    m_valueTicks = valueTicks(plot.axisTop(), unitOf(plot.metric), std::clamp((bottom - top) / px(18), 1, 5));
+    if (hasLegend())
+        top += placeLegend(top);
+    top += px(12); // for the marks, and the upper half of the highest tick's label
+    const int bottom = size.height() - px(24), intervals = isTile ? 5 : std::clamp((bottom - top) / px(24), 1, 5);
+    m_valueTicks = plot.axisText ? valueTicks(plot.lowest(), plot.axisTop(), intervals, plot.axisText)
+                                 : valueTicks(plot.axisTop(), unitOf(plot.metric), intervals);
+    if (isTile)
+        m_valueTicks = {m_valueTicks.first(), m_valueTicks.last()};
     int widest = 0;
     for (const Tick& tick : std::as_const(m_valueTicks))
         widest = std::max(widest, QFontMetrics(faceFont(Face::Small)).horizontalAdvance(tick.text));
-    m_area = QRect(QPoint(std::max(px(size.width() < px(280) ? 44 : 60), widest + px(12)), top),
+    m_area = QRect(QPoint(std::max(px(isTile || size.width() < px(280) ? 44 : 60), widest + px(isTile ? 12 : 20)), top),
                    QPoint(m_title.right(), bottom));
+}
+
+int ChartLabels::placeLegend(int top)
+{
+    const auto entries = static_cast<int>(m_plot.lines.size());
+    const QFontMetrics metrics(faceFont(Face::Small, QFont::Bold));
+    const int value = m_plot.valueText ? px(32)
+                                             + std::max(metrics.horizontalAdvance(textOf(m_plot.highest())),
+                                                        metrics.horizontalAdvance(textOf(m_plot.lowest())))
+                                       : 0;
+    int wanted = 0; // for the longest label with its line and a value
+    for (const Line& line : m_plot.lines)
+        wanted = std::max(wanted,
+                          std::max(px(84), value) + QFontMetrics(faceFont(Face::Small)).horizontalAdvance(line.label));
+    const int fitting = std::max((m_title.width() + px(8)) / wanted, 1), rows = (entries + fitting - 1) / fitting;
+    m_legendColumns = (entries + rows - 1) / rows;
+    m_firstEntry = QRect(m_title.left() - px(4), top,
+                         std::min((m_title.width() + px(8)) / m_legendColumns, std::max(wanted, px(160))),
+                         px(rows == 1 ? 22 : 18));
+    return rows * m_firstEntry.height();
 }
 
 qreal ChartLabels::xOf(std::int64_t second) const
@@ -89,12 +123,14 @@ std::int64_t ChartLabels::secondAt(qreal x) const
 
 qreal ChartLabels::yOf(std::int64_t value) const
 {
-    return m_area.top() + m_area.height() * (1 - qreal(value) / qreal(axisTop()));
+    return m_area.top() + m_area.height() * (qreal(axisTop()) - qreal(value)) / qreal(axisTop() - axisBottom());
 }
 
 // Without a crosshair: the last point, unless the range ends in a gap.
 std::int64_t ChartLabels::markedSecond() const
 {
+    if (m_plot.isStepped)
+        return m_crosshair.value_or(m_plot.range.until);
     std::int64_t last = 0;
     for (const Line& line : m_plot.lines)
         if (!line.points.isEmpty())
@@ -125,7 +161,9 @@ bool ChartLabels::hasSamples() const
 
 QString ChartLabels::textOf(std::optional<std::int64_t> value) const
 {
-    return value ? valueText(*value, unitOf(m_plot.metric)) : u"–"_s;
+    if (!value)
+        return u"–"_s;
+    return m_plot.valueText ? m_plot.valueText(*value) : valueText(*value, unitOf(m_plot.metric));
 }
 
 ChartLabels::Headline ChartLabels::headline() const
@@ -165,18 +203,37 @@ QString ChartLabels::timeText(std::int64_t second) const
     return m_plot.range.seconds() > kDay ? date(from) + u' ' + time : time;
 }
 
+QStringList ChartLabels::marksAtCrosshair() const
+{
+    if (!m_crosshair)
+        return {};
+    const std::int64_t bucket = *m_crosshair / m_plot.step * m_plot.step;
+    const std::int64_t reach = m_plot.range.seconds() * px(4) / std::max(m_area.width(), 1); // half a mark's width
+    const std::int64_t from = std::min(bucket, *m_crosshair - reach);
+    const std::int64_t until = std::max(bucket + m_plot.step, *m_crosshair + reach);
+    QStringList texts;
+    for (const Mark& mark : m_plot.marks) {
+        const std::int64_t last = mark.kind == Mark::Kind::Outage ? mark.endedAt.value_or(until) : mark.at;
+        if (mark.at < until && last >= from && !texts.contains(mark.text))
+            texts << mark.text;
+    }
+    return texts;
+}
+
 QVector<Tick> ChartLabels::shownTimeTicks() const
 {
     const QFontMetrics metrics(faceFont(Face::Small));
     return timeTicks(m_plot.range, m_area.width(),
-                     [&metrics](const QString& label) { return metrics.horizontalAdvance(label) + px(18); });
+                     [&](const QString& label) { return metrics.horizontalAdvance(label) + px(m_isTile ? 32 : 24); });
 }
 
 void ChartLabels::paintGrid(QPainter& painter, const Tokens& tokens) const
 {
+    if (m_plot.range.seconds() > 0)
+        paintOutages(painter, tokens);
     if (!hasSamples())
         return;
-    for (const Tick& tick : shownTimeTicks())
+    for (const Tick& tick : m_isTile ? QVector<Tick>() : shownTimeTicks())
         drawHairline(painter, QRectF(std::floor(xOf(tick.at)), m_area.top(), 1, m_area.height() + px(3)), Qt::LeftEdge,
                      tokens.line);
     for (const Tick& tick : m_valueTicks)
@@ -184,12 +241,46 @@ void ChartLabels::paintGrid(QPainter& painter, const Tokens& tokens) const
                      tick.at == 0 ? tokens.lineStrong : tokens.line);
 }
 
+void ChartLabels::paintOutages(QPainter& painter, const Tokens& tokens) const
+{
+    QColor tint = tokens.warning;
+    tint.setAlphaF(0.14F);
+    const QString label = tr("outage");
+    bool isNamed = !m_plot.namesOutages || !hasSamples(); // the first band names them all
+    for (const Mark& mark : m_plot.marks) {
+        if (mark.kind != Mark::Kind::Outage)
+            continue;
+        const qreal left = xOf(mark.at), width = xOf(mark.endedAt.value_or(m_plot.range.until)) - left;
+        painter.fillRect(QRectF(left, m_area.top(), std::max<qreal>(width, px(2)), m_area.height()), tint);
+        const QRect box = labelBox(label, left + width / 2,
+                                   QRect(m_area.left(), m_area.top() + px(2), m_area.width(), px(14)));
+        if (!std::exchange(isNamed, true))
+            draw(painter, box, Qt::AlignLeft, label, faceFont(Face::Small), tokens.warning);
+    }
+}
+
+void ChartLabels::paintMarks(QPainter& painter, const Tokens& tokens) const
+{
+    const bool isCrowded = m_plot.marks.size() * px(24) > m_area.width();
+    for (const Mark& mark : m_plot.marks) {
+        if (mark.kind == Mark::Kind::Outage)
+            continue;
+        const qreal x = std::floor(xOf(mark.at)) + 0.5;
+        drawMark(painter, {x, qreal(m_area.top() - px(5))}, mark, tokens);
+        painter.setPen(QPen(tokens.lineStrong, 1, Qt::DotLine));
+        if (!isCrowded)
+            painter.drawLine(QLineF(x, m_area.top() + 1, x, m_area.bottom()));
+    }
+}
+
 void ChartLabels::paint(QPainter& painter, const Tokens& tokens, qsizetype hoveredEntry) const
 {
     paintTitle(painter, tokens);
     if (m_plot.range.seconds() == 0)
         return;
-    paintHeadline(painter, tokens);
+    if (m_plot.hasHeadline)
+        paintHeadline(painter, tokens);
+    paintMarks(painter, tokens);
     paintLegend(painter, tokens, hoveredEntry);
     paintTimeAxis(painter, tokens);
     if (!hasSamples()) {
@@ -208,16 +299,23 @@ void ChartLabels::paintTitle(QPainter& painter, const Tokens& tokens) const
                   alarmShape(m_plot.state.alarmPriority), Strength::Subject, tokens);
         rest.setLeft(rest.left() + px(22));
     }
-    QString title = metricTitle(m_plot.metric);
+    QString title = m_plot.shownTitle();
     if (m_plot.metric == u"latency"_s && m_plot.isBySubject())
         title += u' ' + QCoreApplication::translate("ChartLines", qPrintable(m_plot.lines.front().code));
     const QFont font = faceFont(Face::Second, QFont::DemiBold), small = faceFont(Face::Small);
     const int used = draw(painter, rest, Qt::AlignLeft, elideWhole(QFontMetrics(font), title, rest.width()), font,
-                          tokens.ink);
-    if (!m_plot.state.threshold)
+                          m_isTile ? tokens.ink2 : tokens.ink);
+    rest.setLeft(rest.left() + used + px(8));
+    QStringList readout = m_isTile ? QStringList() : marksAtCrosshair();
+    if (m_crosshair && !m_plot.hasHeadline)
+        readout.prepend(timeText(*m_crosshair));
+    if (!readout.isEmpty()) {
+        draw(painter, rest, Qt::AlignRight, elideWhole(QFontMetrics(small), readout.join(u" · "_s), rest.width()),
+             small, tokens.ink);
         return;
-    const QString threshold = tr("threshold %1").arg(valueText(*m_plot.state.threshold, unitOf(m_plot.metric)));
-    if (used + px(8) + QFontMetrics(small).horizontalAdvance(threshold) <= rest.width())
+    }
+    const QString threshold = tr("threshold %1").arg(textOf(m_plot.state.threshold));
+    if (m_plot.state.threshold && QFontMetrics(small).horizontalAdvance(threshold) <= rest.width())
         draw(painter, rest, Qt::AlignRight, threshold, small, tokens.ink3);
 }
 
@@ -225,10 +323,13 @@ void ChartLabels::paintHeadline(QPainter& painter, const Tokens& tokens) const
 {
     const Headline text = headline();
     const bool alarmed = m_plot.state.alarmPriority > 0 && !m_crosshair && !m_plot.statePeriod.isEmpty();
-    const int used = draw(painter, m_headline, Qt::AlignLeft, text.value, faceFont(Face::Title, QFont::DemiBold),
-                          alarmed ? hueOf(alarmShape(m_plot.state.alarmPriority), tokens) : tokens.ink);
-    drawInRoom(painter, m_headline.adjusted(used + px(8), px(6), 0, 0), text.period, faceFont(Face::Small),
-               tokens.ink2);
+    const bool asks = m_plot.metric == u"unknown_count" && !m_crosshair && m_plot.state.value > 0;
+    const QColor usual = asks ? tokens.unknown : tokens.ink;
+    const int used = draw(painter, m_headline, Qt::AlignLeft, text.value, faceFont(Face::Title, QFont::Bold),
+                          alarmed ? hueOf(alarmShape(m_plot.state.alarmPriority), tokens) : usual);
+    const QStringList marks = m_isTile ? marksAtCrosshair() : QStringList();
+    drawInRoom(painter, m_headline.adjusted(used + px(8), px(6), 0, 0),
+               marks.isEmpty() ? text.period : marks.join(u" · "_s), faceFont(Face::Small), tokens.ink2);
 }
 
 void ChartLabels::paintLegend(QPainter& painter, const Tokens& tokens, qsizetype hoveredEntry) const
@@ -260,7 +361,7 @@ void ChartLabels::paintLegend(QPainter& painter, const Tokens& tokens, qsizetype
 void ChartLabels::paintValueAxis(QPainter& painter, const Tokens& tokens) const
 {
     for (const Tick& tick : m_valueTicks)
-        if (tick.at > 0 || m_area.height() >= px(14))
+        if (tick.at != 0 || m_area.height() >= px(14))
             draw(painter, QRect(0, qRound(yOf(tick.at)) - px(7), m_area.left() - px(6), px(14)), Qt::AlignRight,
                  tick.text, faceFont(Face::Small), tokens.ink3);
     if (const auto threshold = m_plot.state.threshold; threshold && *threshold <= axisTop()) {
@@ -284,14 +385,16 @@ void ChartLabels::paintTimeAxis(QPainter& painter, const Tokens& tokens) const
 
 void ChartLabels::paintMarkers(QPainter& painter, const Tokens& tokens) const
 {
-    const std::int64_t bucket = markedSecond() / m_plot.step * m_plot.step;
+    const std::int64_t second = m_plot.isStepped ? markedSecond() : markedSecond() / m_plot.step * m_plot.step;
     if (m_crosshair)
-        drawHairline(painter, QRectF(xOf(bucket), m_area.top(), 1, m_area.height()), Qt::LeftEdge, tokens.control);
+        drawHairline(painter, QRectF(xOf(second), m_area.top(), 1, m_area.height()), Qt::LeftEdge, tokens.control);
     painter.setPen(Qt::NoPen);
+    std::int64_t below = 0;
     for (const Line& line : m_plot.lines)
-        if (const auto value = m_plot.valueAt(line, bucket); value && !line.isHidden) {
+        if (const auto value = m_plot.valueAt(line, second); value && !line.isHidden) {
             painter.setBrush(seriesPen(line.style, tokens).color());
-            painter.drawEllipse(QPointF(xOf(bucket), yOf(*value)), 2.5, 2.5);
+            painter.drawEllipse(QPointF(xOf(second), yOf(below + *value)), 2.5, 2.5);
+            below += m_plot.isStacked ? *value : 0;
         }
 }
 

@@ -56,9 +56,10 @@ QVector<Query> HistoryReader::queries(TimeRange range, Breakdown breakdown)
 {
     m_asked = {range, breakdown, extentFor(range, breakdown)};
     QVector<Query> all = kept(historyQueries(range, breakdown));
-    if (m_asked.extent == Extent::Newest) // refusals are sparse, and always read whole
-        all = kept(historyQueries({range.until - kNewestSeconds, range.until}, breakdown)).first(all.size() - 1)
-              << all.back();
+    if (m_asked.extent == Extent::Newest) {
+        const QVector<Query> newest = kept(historyQueries({range.until - kNewestSeconds, range.until}, breakdown));
+        all = newest.first(all.size() - kSparseQueries) + all.last(kSparseQueries);
+    }
     return m_asked.extent == Extent::CurrentValues ? all.first(1) : all;
 }
 
@@ -71,9 +72,11 @@ MetricHistory HistoryReader::take(const QVector<Rows>& rows)
         return historyOf(m_taken.range, m_taken.breakdown, m_rows);
     }
     m_rows[0] = rows.front();
-    if (rows.size() > 1)
-        m_rows.back() = rows.back();
-    for (qsizetype i = 1; i < rows.size() - 1; ++i) {
+    for (qsizetype i = 1; i < rows.size(); ++i) {
+        if (i >= rows.size() - kSparseQueries) {
+            m_rows[i] = rows.at(i);
+            continue;
+        }
         // The busiest subjects of the last seconds need not be those of the whole range.
         if (subjectsOf(rows.at(i)) != subjectsOf(m_rows.at(i)))
             reset();

@@ -1,8 +1,10 @@
 #include "ui/charts/metric_chart.h"
 
 #include "ui/charts/payments_filter.h"
+#include "ui/widgets/inputs/controls.h"
 
 #include <QApplication>
+#include <QAreaSeries>
 #include <QChart>
 #include <QLineSeries>
 #include <QMenu>
@@ -21,18 +23,63 @@ namespace {
 constexpr std::int64_t kShortestSelectionSeconds = 5;
 constexpr int kCoarsePoints = 100; // with more, several lines cover each other, and one fills a small chart
 
-// A series joins all its points, so each run between gaps needs its own.
-QVector<QVector<QPointF>> segmentsOf(const Line& line, const Plot& plot)
+// The series have the units of a metric, in which the values are thousandths.
+qreal seriesValue(std::int64_t value, const Plot& plot)
 {
+    return plot.axisText ? qreal(value) : qreal(value) / 1'000;
+}
+
+QVector<QPointF> stepsOf(const QVector<Point>& points, const Plot& plot)
+{
+    QVector<QPointF> corners;
+    const auto timeOf = [&plot](std::int64_t at) { return qreal(std::clamp(at, plot.range.from, plot.range.until)); };
+    for (qsizetype i = 0; i < points.size(); ++i) {
+        const qreal from = timeOf(points.at(i).at), value = seriesValue(points.at(i).value, plot);
+        const qreal until = timeOf(i + 1 < points.size() ? points.at(i + 1).at : plot.range.until);
+        if (until > qreal(plot.range.from))
+            corners << QPointF(from, value) << QPointF(until, value);
+    }
+    return corners;
+}
+
+// Whether every bucket between two points was sampled.
+bool areJoined(std::int64_t earlier, std::int64_t later, const Plot& plot)
+{
+    const auto between = std::ranges::lower_bound(plot.sampled, later)
+                         - std::ranges::upper_bound(plot.sampled, earlier);
+    return later - earlier == (between + 1) * plot.step;
+}
+
+// A series joins all its points, so each run between gaps needs its own.
+QVector<QVector<QPointF>> segmentsOf(qsizetype line, const Plot& plot)
+{
+    const QVector<Point> points = plot.drawnPoints(line);
     QVector<QVector<QPointF>> segments;
-    std::int64_t expected = -1;
-    for (const Point& point : line.points) {
-        if (point.at != expected)
+    if (plot.isStepped)
+        return points.isEmpty() ? segments : segments << stepsOf(points, plot);
+    for (qsizetype i = 0; i < points.size(); ++i) {
+        const Point& point = points.at(i);
+        if (i == 0 || !areJoined(points.at(i - 1).at, point.at, plot))
             segments.emplaceBack();
-        segments.last().emplaceBack(qreal(std::max(point.at, plot.range.from)), qreal(point.value) / 1'000);
-        expected = point.at + plot.step;
+        segments.last().emplaceBack(qreal(std::max(point.at, plot.range.from)), seriesValue(point.value, plot));
     }
     return segments;
+}
+
+// The lower edge of a segment's area: the visible line below it in a stack, or zero.
+QVector<QPointF> floorOf(qsizetype line, qsizetype segment, const QVector<QPointF>& upper, const Plot& plot)
+{
+    for (qsizetype below = line - 1; plot.isStacked && below >= 0; --below)
+        if (!plot.lines.at(below).isHidden)
+            return segmentsOf(below, plot).value(segment);
+    return {{upper.front().x(), 0}, {upper.back().x(), 0}};
+}
+
+// Fills would hide each other, so of lines that overlap only a main line has one.
+bool isFilled(qsizetype line, const Plot& plot)
+{
+    return plot.isStacked || std::ranges::count(plot.lines, false, &Line::isHidden) == 1
+           || (line == 0 && !plot.isBySubject());
 }
 
 } // namespace
@@ -76,7 +123,7 @@ void MetricChart::link(const QVector<MetricChart*>& charts)
 
 QSize MetricChart::sizeHint() const
 {
-    return {px(140), px(m_headline ? 132 : 256)};
+    return {px(140), px(m_headline ? 136 : 256)};
 }
 
 void MetricChart::setHistory(const MetricHistory& history)
@@ -86,6 +133,12 @@ void MetricChart::setHistory(const MetricHistory& history)
         m_lineCode.clear();
     }
     m_history = history;
+    updatePlot();
+}
+
+void MetricChart::setPlot(const Plot& plot)
+{
+    m_plot = plot;
     updatePlot();
 }
 
@@ -110,19 +163,22 @@ qsizetype MetricChart::isolatedLine() const
 {
     const QString key = m_plot.isBySubject() ? m_subject : m_lineCode;
     const auto found = std::ranges::find(m_plot.lines, key, &Line::key);
-    return found == m_plot.lines.end() ? -1 : found - m_plot.lines.begin();
+    return key.isEmpty() || found == m_plot.lines.end() ? -1 : found - m_plot.lines.begin();
 }
 
 void MetricChart::updatePlot()
 {
-    m_plot = plotOf(m_plot.metric, m_history, m_plot.isBySubject() ? m_subject : m_lineCode);
-    if (m_plot.isBySubject() || m_headline)
-        m_plot.coarsen(kCoarsePoints);
-    if (m_headline) {
-        m_plot.lines = {m_plot.total};
-        m_plot.lines.front().style = {.isNeutral = true};
+    const QString isolated = m_plot.isBySubject() ? m_subject : m_lineCode;
+    if (m_plot.metric.isEmpty()) {
+        const bool isolates = std::ranges::count(m_plot.lines, isolated, &Line::key) > 0 && !isolated.isEmpty();
+        for (Line& line : m_plot.lines)
+            line.isHidden = isolates && line.key() != isolated;
+    } else {
+        m_plot = m_headline ? tilePlotOf(m_plot.metric, m_history) : plotOf(m_plot.metric, m_history, isolated);
+        if (m_plot.isBySubject() || m_headline)
+            m_plot.coarsen(kCoarsePoints);
     }
-    setAccessibleName(metricTitle(m_plot.metric));
+    setAccessibleName(m_plot.shownTitle());
     viewport()->setAccessibleName(accessibleName());
     updateSeries();
     const bool inRange = m_crosshair >= m_plot.range.from && m_crosshair < m_plot.range.until;
@@ -141,34 +197,74 @@ QLineSeries* MetricChart::seriesAt(qsizetype index)
     return m_series.at(index);
 }
 
+void MetricChart::fill(const QVector<QPointF>& upper, const QVector<QPointF>& lower, QColor color)
+{
+    if (m_usedAreas == m_areas.size()) {
+        auto* area = new QAreaSeries;
+        area->setUpperSeries(new QLineSeries(area));
+        area->setLowerSeries(new QLineSeries(area));
+        m_chart->addSeries(area);
+        area->attachAxis(m_timeAxis);
+        area->attachAxis(m_valueAxis);
+        area->setPen(Qt::NoPen);
+        m_areas << area;
+    }
+    QAreaSeries* area = m_areas.at(m_usedAreas++);
+    color.setAlphaF(m_plot.isStacked ? 0.2F : 0.1F);
+    area->setBrush(color);
+    area->lowerSeries()->replace(lower);
+    area->upperSeries()->replace(upper);
+    area->show();
+}
+
+void MetricChart::updateAxes()
+{
+    // The margin keeps a line at either end of the axis from being clipped.
+    const ChartLabels layout = labels();
+    const QRectF area = layout.plotArea();
+    const qreal top = seriesValue(layout.axisTop(), m_plot), bottom = seriesValue(layout.axisBottom(), m_plot);
+    const qreal margin = 2, beyond = (top - bottom) * margin / std::max(area.height(), 1.0);
+    m_chart->setPlotArea(area.adjusted(0, -margin, 0, margin));
+    m_valueAxis->setRange(bottom - beyond, top + beyond);
+    m_timeAxis->setRange(qreal(m_plot.range.from), qreal(std::max(m_plot.range.until, m_plot.range.from + 1)));
+}
+
 void MetricChart::updateSeries()
 {
     // Qt Charts recomputes every series at each change of an axis or pen, so the old points go first.
     for (QLineSeries* series : std::as_const(m_series))
         series->replace(QVector<QPointF>());
-    // The margin keeps a line at either end of the axis from being clipped.
-    const ChartLabels layout = labels();
-    const QRectF area = layout.plotArea();
-    const qreal top = qreal(layout.axisTop()) / 1'000, margin = 2, beyond = top * margin / std::max(area.height(), 1.0);
-    m_chart->setPlotArea(area.adjusted(0, -margin, 0, margin));
-    m_valueAxis->setRange(-beyond, top + beyond);
-    m_timeAxis->setRange(qreal(m_plot.range.from), qreal(std::max(m_plot.range.until, m_plot.range.from + 1)));
+    for (QAreaSeries* area : m_areas.first(std::exchange(m_usedAreas, 0))) {
+        area->hide();
+        area->upperSeries()->replace(QVector<QPointF>());
+    }
+    updateAxes();
     m_mainSeries.clear();
     qsizetype used = 0;
     for (qsizetype i = m_plot.lines.size() - 1; i >= 0; --i) { // the main line is drawn last
-        const Line& line = m_plot.lines.at(i);
-        if (line.isHidden)
+        if (m_plot.lines.at(i).isHidden)
             continue;
+        const QPen pen = seriesPen(m_plot.lines.at(i).style, tokensFor(this));
         m_mainSeries.clear();
-        for (const QVector<QPointF>& segment : segmentsOf(line, m_plot)) {
+        for (const QVector<QPointF>& segment : segmentsOf(i, m_plot)) {
+            if (segment.size() > 1 && isFilled(i, m_plot))
+                fill(segment, floorOf(i, m_mainSeries.size(), segment, m_plot), pen.color());
             QLineSeries* series = seriesAt(used++);
-            series->setPen(seriesPen(line.style, tokensFor(this)));
+            series->setPen(pen);
             series->setPointsVisible(segment.size() == 1);
             series->replace(segment);
             m_mainSeries << series;
         }
     }
     viewport()->update();
+}
+
+QVector<QColor> MetricChart::drawnFills() const
+{
+    QVector<QColor> colors;
+    for (const QAreaSeries* area : m_areas.first(m_usedAreas))
+        colors << area->color();
+    return colors;
 }
 
 QVector<QVector<QPointF>> MetricChart::drawnSegments() const
@@ -184,8 +280,13 @@ void MetricChart::setCrosshair(std::optional<std::int64_t> second)
     m_crosshair = second;
     const ChartLabels layout = labels();
     const QStringList values = layout.values();
-    QStringList spoken{layout.headline().value + u' ' + layout.headline().period};
-    for (qsizetype i = 0; m_plot.lines.size() > 1 && i < m_plot.lines.size(); ++i)
+    QStringList spoken = layout.marksAtCrosshair();
+    viewport()->setToolTip(plainToolTip(spoken.join(u'\n')));
+    if (m_plot.hasHeadline)
+        spoken.prepend(layout.headline().value + u' ' + layout.headline().period);
+    else if (second)
+        spoken.prepend(layout.timeText(*second));
+    for (qsizetype i = 0; (m_plot.lines.size() > 1 || !m_plot.hasHeadline) && i < m_plot.lines.size(); ++i)
         if (!m_plot.lines.at(i).isHidden)
             spoken << (m_plot.lines.at(i).label + u' ' + values.value(i)).trimmed();
     setAccessibleDescription(spoken.join(u", "_s));
@@ -245,6 +346,13 @@ void MetricChart::drawForeground(QPainter* painter, const QRectF&)
         drawRing(*painter, rect(), px(2), px(4), tokensFor(this).focus);
 }
 
+void MetricChart::changeEvent(QEvent* event)
+{
+    QGraphicsView::changeEvent(event);
+    if (event->type() == QEvent::StyleChange) // also when the data stops being current
+        updateSeries();
+}
+
 void MetricChart::resizeEvent(QResizeEvent* event)
 {
     QGraphicsView::resizeEvent(event);
@@ -295,7 +403,7 @@ void MetricChart::mouseDoubleClickEvent(QMouseEvent* event)
 // The filters are fixed when the menu opens, because the range moves on and the crosshair goes with the focus.
 void MetricChart::contextMenuEvent(QContextMenuEvent* event)
 {
-    if (m_plot.range.seconds() == 0)
+    if (m_plot.range.seconds() == 0 || m_plot.metric.isEmpty())
         return;
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -325,7 +433,7 @@ void MetricChart::keyPressEvent(QKeyEvent* event)
     } else if (isPlain && (key == Qt::Key_Up || key == Qt::Key_Down) && m_plot.lines.size() > 1) {
         const qsizetype choices = m_plot.lines.size() + 1; // each line, and all of them
         isolate((isolatedLine() + 1 + (key == Qt::Key_Down ? 1 : choices - 1)) % choices - 1);
-    } else if (isPlain && key == Qt::Key_P) {
+    } else if (isPlain && key == Qt::Key_P && !m_plot.metric.isEmpty()) {
         Q_EMIT paymentsWanted(paymentsIn(
             m_crosshair ? bucketsBetween(m_selectionStart.value_or(*m_crosshair), *m_crosshair) : m_plot.range));
     } else {

@@ -48,7 +48,8 @@ QVector<Query> historyQueries(TimeRange range, Breakdown breakdown)
     QVector<Query> queries{statement(sql::console::metrics::current), seriesQuery(range, Breakdown::None)};
     if (breakdown != Breakdown::None)
         queries << seriesQuery(range, breakdown);
-    return queries << statement(sql::console::metrics::refusals,
+    return queries << marksQuery(range)
+                   << statement(sql::console::metrics::refusals,
                                 {{u":since"_s, qint64(range.from)}, {u":until"_s, qint64(range.until)}});
 }
 
@@ -69,6 +70,7 @@ MetricHistory historyOf(TimeRange range, Breakdown breakdown, const QVector<Rows
             history.bySubject[row.text(2)] << sampleOf(row);
             history.subjectIds.insert(row.text(2), row.int64Or(4, 0));
         }
+    history.marks = marksOf(rows.at(rows.size() - kSparseQueries));
     for (const Row& row : rows.back()) {
         if (row.text(0) == u"minute"_s) {
             history.states[u"refusals_by_cause"_s].value = history.states[u"refusals_by_merchant"_s].value = row.int64(

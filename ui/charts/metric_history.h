@@ -1,7 +1,7 @@
 // Stored metric samples for a time range, and each metric's current state.
 #pragma once
 
-#include "ui/db/connection.h"
+#include "ui/charts/marks.h"
 
 #include <QMap>
 
@@ -70,10 +70,13 @@ struct MetricHistory {
     QMap<QString, std::int64_t> subjectIds;
     QMap<QString, QMap<QString, RefusalSeries>> refusals; // by "all", "cause" or "merchant", then by name
     QMap<QString, MetricState> states; // by metric
+    QVector<Mark> marks;
     bool endsNow = true; // false for a zoomed range, to which the current values do not belong
 };
 
-QVector<Query> historyQueries(TimeRange range, Breakdown breakdown); // the refusals come last
+// The current values, the samples, and last the sparse rows: marks and refusals.
+QVector<Query> historyQueries(TimeRange range, Breakdown breakdown);
+inline constexpr int kSparseQueries = 2;
 MetricHistory historyOf(TimeRange range, Breakdown breakdown, const QVector<Rows>& rows);
 
 } // namespace tekil::ui::charts

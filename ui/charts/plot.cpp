@@ -3,6 +3,7 @@
 #include "core/base/check.h"
 #include "ui/charts/refusal_plot.h"
 #include "ui/widgets/text/metric_text.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <QCoreApplication>
 
@@ -27,6 +28,7 @@ struct ChartSpec {
     const char* statePeriod; // what the metric's value in console.metrics() covers
     QVector<LineSpec> lines; // a line's position is its colour
     QVector<Breakdown> breakdowns = {};
+    QColor Tokens::* hue = nullptr; // of the main line, where the Overview's diagram has a colour for it
 };
 
 const QVector<ChartSpec>& chartSpecs()
@@ -46,7 +48,11 @@ const QVector<ChartSpec>& chartSpecs()
           {Value::P95, "p95"},
           {Value::P50, "p50"}},
          both},
-        {u"duplicate_ratio"_s, kMinute, {{Value::PeakDuplicates, kPeak, 60}, {Value::Duplicates, kAverage}}, merchant},
+        {u"duplicate_ratio"_s,
+         kMinute,
+         {{Value::PeakDuplicates, kPeak, 60}, {Value::Duplicates, kAverage}},
+         merchant,
+         &Tokens::processing},
         {u"unique_conflict_rate"_s,
          kMinuteAverage,
          {{Value::PeakConflicts, kPeak}, {Value::Conflicts, kAverage, 10}},
@@ -57,7 +63,8 @@ const QVector<ChartSpec>& chartSpecs()
          kNow,
          {{Value::UnknownPayments, QT_TRANSLATE_NOOP("ChartLines", "payments")},
           {Value::UnknownRefunds, QT_TRANSLATE_NOOP("ChartLines", "refunds")}},
-         both},
+         both,
+         &Tokens::unknown},
         {u"reconcile_age"_s, kNow, {{Value::ReconcileAge, kPeak}}, both},
         {u"outbox_backlog"_s, kNow, {{Value::OutboxBacklog, kPeak}}},
         {u"index_size"_s, kNow, {{Value::IndexSize, kPeak}}}};
@@ -99,7 +106,8 @@ QVector<Line> totalLines(const ChartSpec& spec, const MetricHistory& history)
             lines << lineOf(spec.lines.at(i), {}, history.total);
             lines.last().style.color = i % kSeriesColors;
         }
-    if (lines.size() == 1 || (lines.size() == 2 && history.breakdown != Breakdown::None))
+    lines.front().style = {.hue = spec.hue};
+    if (lines.size() <= 2 && history.breakdown != Breakdown::None)
         for (int i = 0; i < lines.size(); ++i)
             lines[i].style = {.color = i, .isNeutral = true};
     return lines;
@@ -125,22 +133,51 @@ std::int64_t Line::peak() const
 
 std::optional<std::int64_t> Plot::valueAt(const Line& line, std::int64_t second) const
 {
+    if (isStepped) {
+        const auto next = std::ranges::upper_bound(line.points, second, {}, &Point::at);
+        return next == line.points.begin() ? std::nullopt : std::optional(std::prev(next)->value);
+    }
     const std::int64_t bucket = second / step * step;
     const auto found = std::ranges::lower_bound(line.points, bucket, {}, &Point::at);
     return found != line.points.end() && found->at == bucket ? std::optional(found->value) : std::nullopt;
 }
 
+QVector<Point> Plot::drawnPoints(qsizetype line) const
+{
+    QVector<Point> points = lines.at(line).points;
+    for (qsizetype below = 0; isStacked && below < line; ++below)
+        for (Point& point : points)
+            point.value += lines.at(below).isHidden ? 0 : valueAt(lines.at(below), point.at).value_or(0);
+    return points;
+}
+
 std::int64_t Plot::highest() const
 {
     std::int64_t top = 0;
-    for (const Line& line : lines)
-        if (!line.isHidden)
-            top = std::max(top, line.peak());
+    for (qsizetype i = 0; i < lines.size(); ++i)
+        for (const Point& point : lines.at(i).isHidden ? QVector<Point>() : drawnPoints(i))
+            top = std::max(top, point.value);
     return top;
+}
+
+std::int64_t Plot::lowest() const
+{
+    std::int64_t bottom = 0;
+    for (qsizetype i = 0; i < lines.size(); ++i)
+        for (const Point& point : lines.at(i).isHidden ? QVector<Point>() : drawnPoints(i))
+            bottom = std::min(bottom, point.value);
+    return bottom;
+}
+
+QString Plot::shownTitle() const
+{
+    return title.isEmpty() ? metricTitle(metric) : title;
 }
 
 std::int64_t Plot::axisTop() const
 {
+    if (axisText)
+        return highest();
     const std::int64_t least = unitOf(metric) == Unit::Count ? 5'000 : 1'000; // a single item is not a spike
     const std::int64_t top = std::max(highest(), least);
     return state.threshold && *state.threshold <= 2 * top ? std::max(top, *state.threshold) : top;
@@ -157,6 +194,9 @@ void Plot::coarsen(int points)
     mergeBuckets(total, step);
     for (Line& line : lines)
         mergeBuckets(line, step);
+    for (std::int64_t& bucket : sampled)
+        bucket = bucket / step * step;
+    sampled.erase(std::unique(sampled.begin(), sampled.end()), sampled.end());
 }
 
 QStringList mainMetrics()
@@ -199,9 +239,27 @@ Plot plotOf(const QString& metric, const MetricHistory& history, const QString& 
 {
     Plot plot = refusalCharts().contains(metric) ? refusalPlot(metric, history)
                                                  : sampledPlot(metric, history, isolated);
+    plot.marks = history.marks;
+    if (metric == u"latency") // a bucket without requests has no latency, but it is no gap in the samples
+        for (const Sample& sample : history.total)
+            plot.sampled << sample.at;
     if (std::ranges::count(plot.lines, isolated, &Line::key) > 0)
         for (Line& line : plot.lines)
             line.isHidden = line.key() != isolated;
+    return plot;
+}
+
+Plot tilePlotOf(const QString& metric, const MetricHistory& history)
+{
+    Plot plot = plotOf(metric, history);
+    if (metric == u"unknown_count") {
+        plot.isStacked = true;
+        plot.total.points = plot.drawnPoints(plot.lines.size() - 1);
+        plot.isStacked = false;
+        plot.title = wordOf(Shape::Unknown);
+    }
+    plot.lines = {plot.total};
+    plot.namesOutages = metric == mainMetrics().front();
     return plot;
 }
 

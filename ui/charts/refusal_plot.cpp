@@ -32,9 +32,12 @@ QStringList refusalCharts()
 Plot refusalPlot(const QString& chart, const MetricHistory& history)
 {
     const bool isByMerchant = chart.endsWith(u"merchant");
-    const Line total = refusalLine(
-        {u"total"_s, {}, QCoreApplication::translate("ChartLines", "total"), {}, {.isNeutral = true}},
-        history.refusals.value(u"all"_s).value({}), history);
+    const Line total = refusalLine({u"total"_s,
+                                    {},
+                                    QCoreApplication::translate("ChartLines", "total"),
+                                    {},
+                                    {.isNeutral = history.breakdown != Breakdown::None}},
+                                   history.refusals.value(u"all"_s).value({}), history);
     const QMap<QString, RefusalSeries> all = history.refusals.value(isByMerchant ? u"merchant"_s : u"cause"_s);
     const auto idOf = [&](const QString& name) { return isByMerchant ? all[name].merchantId : refusalRank(name); };
     QList<std::int64_t> ids;

@@ -23,7 +23,8 @@ QPen seriesPen(const SeriesStyle& style, const Tokens& tokens)
 {
     constexpr std::array kDashes{Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::DashDotLine};
     const QColor neutral = style.color == 0 ? tokens.ink2 : tokens.flow;
-    return {style.isNeutral ? neutral : seriesColor(style.color, currentTheme()), 1.5,
+    const QColor own = style.hue ? tokens.*style.hue : seriesColor(style.color, currentTheme());
+    return {style.isNeutral || !tokens.current ? neutral : own, 1.5,
             kDashes.at(static_cast<std::size_t>(style.dash) % kDashes.size()), Qt::FlatCap, Qt::BevelJoin};
 }
 

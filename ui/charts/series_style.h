@@ -13,6 +13,7 @@ struct SeriesStyle {
     int color = 0; // below kSeriesColors
     int dash = 0; // above 0 for a series whose colour another one on the page has too
     bool isNeutral = false; // grey: colour 0 is the main line, and any other a lighter one
+    QColor Tokens::* hue = nullptr; // replaces `color` for a series that is a state: &Tokens::unknown
     friend bool operator==(const SeriesStyle&, const SeriesStyle&) = default;
 };
 

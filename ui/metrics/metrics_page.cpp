@@ -21,9 +21,9 @@ using charts::TimeRange;
 MetricsPage::MetricsPage(Session* session, QWidget* parent)
     : PolledPage(session, parent), m_tabs(new CountTabs), m_panels(new QStackedWidget), m_charts(new ChartsPanel),
       m_alarms(new AlarmsPanel), m_thresholds(new ThresholdsPanel(session)), m_zoomOut(new Button({})),
-      m_save(new Button({})), m_savePng(new QAction(this)), m_saveCsv(new QAction(this)), m_range(new charts::RangeBox),
-      m_breakdown(new QComboBox), m_saveFailure(new MessageBand(MessageBand::Kind::Failed)),
-      m_dismiss(m_saveFailure->addButton({}))
+      m_save(new Button({})), m_savePng(new QAction(this)), m_saveCsv(new QAction(this)),
+      m_range(new charts::RangeBox(session)), m_breakdown(new QComboBox),
+      m_saveFailure(new MessageBand(MessageBand::Kind::Failed)), m_dismiss(m_saveFailure->addButton({}))
 {
     for (const Breakdown breakdown : {Breakdown::None, Breakdown::Merchant, Breakdown::Provider})
         m_breakdown->addItem(QString(), charts::codeOf(breakdown));
@@ -54,7 +54,7 @@ void MetricsPage::connectControls()
         present();
         refreshNow();
     });
-    connect(m_range, &QComboBox::activated, this, [this] {
+    connect(m_range, &charts::RangeBox::chosen, this, [this] {
         m_zooms.clear();
         viewChanged();
     });
@@ -96,10 +96,10 @@ PolledPage::Read MetricsPage::nextRead()
         return {{AlarmsPanel::query()}, [this](const QVector<Rows>& rows) { m_alarmRows = rows.front(); }};
     if (m_tabs->currentIndex() == ThresholdsTab)
         return {{ThresholdsPanel::query()}, [this](const QVector<Rows>& rows) { m_thresholdRows = rows.front(); }};
-    const TimeRange range = m_zooms.isEmpty() ? charts::latest(m_range->seconds(), session()->serverNowUs())
-                                              : m_zooms.last();
+    const TimeRange range = m_zooms.isEmpty() ? m_range->range() : m_zooms.last();
     const auto breakdown = static_cast<Breakdown>(m_breakdown->currentIndex());
-    return {m_reader.queries(range, breakdown), [this, endsNow = m_zooms.isEmpty()](const QVector<Rows>& rows) {
+    return {m_reader.queries(range, breakdown),
+            [this, endsNow = m_zooms.isEmpty() && m_range->endsNow()](const QVector<Rows>& rows) {
                 m_history = m_reader.take(rows);
                 m_history.endsNow = endsNow;
             }};

@@ -65,7 +65,7 @@ OverviewPage::OverviewPage(Session* session, QWidget* parent)
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
     body()->addWidget(m_jobs);
     body()->addWidget(area, 1);
-    connect(m_range, &QComboBox::currentIndexChanged, this, &OverviewPage::refreshNow);
+    connect(m_range, &charts::RangeBox::chosen, this, &OverviewPage::refreshNow);
     connect(m_payments, &Button::clicked, this, [this, session] {
         Q_EMIT listWanted(u"payments"_s,
                           charts::paymentsFilter(charts::latest(m_range->seconds(), session->serverNowUs())));
@@ -143,7 +143,7 @@ PolledPage::Read OverviewPage::nextRead()
     const bool readsCharged = now - m_chargedAtUs >= kChargedEveryUs;
     if (readsCharged)
         queries << kept({statement(sql::console::overview::today)});
-    queries << m_history.queries(charts::latest(m_range->seconds(), now), charts::Breakdown::None);
+    queries << m_history.queries(m_range->range(), charts::Breakdown::None);
     return {queries, [this, own, readsCharged, now](const QVector<Rows>& rows) {
                 m_reading = readingOf(rows.first(own));
                 if (readsCharged) {

@@ -45,7 +45,7 @@ private:
     void showLists();
 
     DemoJobs* m_jobs = new DemoJobs;
-    charts::RangeBox* m_range = new charts::RangeBox;
+    charts::RangeBox* m_range = new charts::RangeBox(session());
     Button* m_payments = new Button({});
     QVector<charts::MetricChart*> m_charts;
     Label *m_flowTitle, *m_flowScope;

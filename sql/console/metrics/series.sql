@@ -7,6 +7,7 @@ select extract(epoch from s.at)::bigint, s.step_seconds, s.subject, s.hot_accoun
        (s.lock_wait * 1000)::bigint, (s.peak_lock_wait * 1000)::bigint,
        (s.hot_account_rate * 1000)::bigint, (s.peak_hot_account_rate * 1000)::bigint,
        s.unknown_payments * 1000, s.unknown_refunds * 1000, s.reconcile_age * 1000, s.outbox_backlog * 1000, s.index_size * 1000
-  from console.metric_series(to_timestamp(:since::bigint), to_timestamp(:until::bigint), :breakdown) s
+  from console.metric_points(to_timestamp(:since::bigint), to_timestamp(:until::bigint), :breakdown,
+                             console.chart_step(to_timestamp(:since::bigint), to_timestamp(:until::bigint))) s
   left join console.metric_subject n on n.scope = :breakdown and n.name = s.subject
  order by s.subject, s.at

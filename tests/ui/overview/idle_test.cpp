@@ -165,7 +165,7 @@ private Q_SLOTS:
         m_window = m_console->signInAt(u"reports"_s, u"operations1"_s);
         Session& session = *m_window->session();
         const std::int64_t until = session.serverNowUs() / 10'000'000 * 10 - 8;
-        addSamples(until - 400, until - 2, 1);
+        addSamples(until - 400, until - 2, 21); // busy enough for a point each second
         charts::HistoryReader reader;
         qsizetype rowsRead = 0;
         const auto read = [&](std::int64_t end) {
@@ -176,13 +176,13 @@ private Q_SLOTS:
         };
         QCOMPARE(read(until).size(), 299);
 
-        addSamples(until - 1, until + 9, 7); // the first of these is late
+        addSamples(until - 1, until + 9, 27); // the first of these is late
         const QVector<charts::Sample> samples = read(until + 1);
         QVERIFY(rowsRead < 20);
         QCOMPARE(samples.size(), 300);
         for (qsizetype i = 0; i < samples.size(); ++i) {
             QCOMPARE(samples.at(i).at, until - 299 + i);
-            QCOMPARE(samples.at(i)[charts::Value::Tps], std::optional<std::int64_t>(i < 298 ? 1'000 : 7'000));
+            QCOMPARE(samples.at(i)[charts::Value::Tps], std::optional<std::int64_t>(i < 298 ? 21'000 : 27'000));
         }
         read(until + 10);
         QCOMPARE(rowsRead, 300);

@@ -5,6 +5,7 @@
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
 #include "ui/charts/payments_filter.h"
+#include "ui/charts/range_dialog.h"
 #include "ui/metrics/metrics_page.h"
 #include "ui/metrics/threshold_dialog.h"
 #include "ui/overview/overview_page.h"
@@ -104,10 +105,10 @@ private Q_SLOTS:
     }
     void refusalsAreChartedByCauseAndByMerchant()
     {
-        m_console->sql(
-            "insert into tekil.refusal_sample select 1, s.at, c.cause, c.merchant, c.n from tekil.metric_sample s, "
-            "(values ('provider-unavailable', 1, 12), ('forbidden', 0, 2)) c (cause, merchant, n) "
-            "where s.step_seconds = 1 and s.scope = 'all'");
+        m_console->sql("insert into tekil.refusal_sample select 10, s.at, c.cause, c.merchant, 10 * c.n from "
+                       "tekil.metric_sample s, "
+                       "(values ('provider-unavailable', 1, 12), ('forbidden', 0, 2)) c (cause, merchant, n) "
+                       "where s.step_seconds = 10 and s.scope = 'all'");
         m_window = m_console->signInAt(u"metrics"_s, u"operations1"_s);
         const auto peaks = [this](const QString& metric) {
             QStringList all;
@@ -150,6 +151,91 @@ private Q_SLOTS:
         QCOMPARE(chart()->plot().lines.front().peak(), 100'000);
     }
 
+    void bucketsWidenUntilTheyHoldEnoughPayments_data()
+    {
+        QTest::addColumn<int>("everySeconds");
+        QTest::addColumn<int>("payments");
+        QTest::addColumn<int>("step");
+        QTest::newRow("15 a minute") << 4 << 1 << 60;
+        QTest::newRow("5 a second") << 1 << 5 << 10;
+    }
+    void bucketsWidenUntilTheyHoldEnoughPayments()
+    {
+        QFETCH(int, everySeconds);
+        QFETCH(int, payments);
+        QFETCH(int, step);
+        m_console->sql(
+            u"insert into tekil.metric_sample (step_seconds, scope, at, subject_id, accepted, peak_accepted)"
+            " select 1, 'all', to_timestamp(s), 0, n, n from generate_series(%1 - 3600, %1 + 300) s,"
+            " lateral (select (s % %2 = 0)::int * %3) p (n) on conflict do nothing;"
+            "select tekil.roll_up_resolution(10, 1, 'epoch'), tekil.roll_up_resolution(60, 10, 'epoch')"_s.arg(m_start)
+                .arg(everySeconds)
+                .arg(payments)
+                .toStdString());
+        m_window = m_console->signInAt(u"metrics"_s, u"operations1"_s);
+        m_page = static_cast<MetricsPage*>(m_window->page());
+        QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().range.seconds(), 3'600, kWait);
+        QCOMPARE(chart()->plot().step, step);
+        QCOMPARE(std::ranges::count(chart()->plot().total.points, 0, &charts::Point::value), 0);
+    }
+
+    void everyChartMarksOutagesAlarmsImportsAndRestarts()
+    {
+        SettlementSeed(m_console->database()).file("day.csv", {{"sale", "", "BNK-4", 57'600}}, true);
+        m_console->sql("update tekil.settlement_file set imported_at = " + at(45)
+                       + "; update tekil.engine_instance set started_at = " + at(55)
+                       + "; insert into tekil.alarm (kind, subject, priority, began_at, raised_at, cleared_at, value, "
+                         "peak, threshold) values ('provider', 'bank', 2, "
+                       + at(-500) + ", " + at(-499) + ", " + at(8) + ", 1, 1, null), ('metric', 'peak_tps', 3, "
+                       + at(10) + ", " + at(15) + ", " + at(30) + ", 3, 100, 50), ('provider', 'bank', 2, " + at(-900)
+                       + ", " + at(-900) + ", " + at(-800) + ", 1, 1, null)");
+        open(u"support1"_s);
+        const QVector<std::pair<int, QString>> expected{{3, u"bank outage"_s},
+                                                        {15, u"Peak TPS above 50/s"_s},
+                                                        {45, u"bank file imported"_s},
+                                                        {55, u"Engine started on host"_s}};
+        for (const MetricChart* one : m_page->findChildren<MetricChart*>()) {
+            QCOMPARE(one->plot().marks.size(), expected.size());
+            for (const auto& [second, text] : expected) {
+                Q_EMIT chart()->crosshairMoved(m_start + second);
+                QCOMPARE(one->labels().marksAtCrosshair(), QStringList{text});
+                QVERIFY(one->accessibleDescription().contains(text));
+            }
+        }
+        Q_EMIT chart()->crosshairMoved(std::nullopt);
+        const QImage image = chart()->grab().toImage();
+        const auto colorAt = [&](int second) {
+            return image.pixelColor(qRound(chart()->labels().xOf(m_start + second)),
+                                    chart()->labels().plotArea().top() + 25);
+        };
+        QVERIFY(colorAt(2) != colorAt(33));
+    }
+
+    void anyRangeCanBeEntered()
+    {
+        open();
+        auto* box = m_page->findChild<charts::RangeBox*>();
+        Q_EMIT box->activated(box->count() - 1);
+        auto* dialog = openDialog<charts::RangeDialog>();
+        QVERIFY(dialog);
+        for (DayField* day : dialog->findChildren<DayField*>())
+            day->setDay(QDate(2026, 3, 5));
+        const auto enter = [dialog](const QString& name, const QString& text) {
+            for (QLineEdit* field : dialog->findChildren<QLineEdit*>())
+                if (field->accessibleName() == name)
+                    field->setText(text);
+        };
+        enter(u"Start time"_s, u"9:15"_s);
+        for (const QString& end : {u"09:15"_s, u"25:00"_s, u""_s, u"11:45"_s}) {
+            enter(u"End time"_s, end);
+            QCOMPARE(dialog->actButton()->isEnabled(), end == u"11:45");
+        }
+        dialog->actButton()->click();
+        const qint64 from = QDateTime(QDate(2026, 3, 5), QTime(9, 15), formatter().zone()).toSecsSinceEpoch();
+        QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().range, (charts::TimeRange{from, from + 9'000}), kWait);
+        QCOMPARE(box->currentText(), u"2026-03-05 09:15 – 11:45"_s);
+    }
+
     void oneCrosshairReadsEveryChartAndDraggingZooms()
     {
         open();
@@ -184,7 +270,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().lines.size(), 1, kWait);
         QCOMPARE(styles(u"peak_tps"_s).value(u"shop"_s), first.value(u"shop"_s));
         m_page->showFiltered(u"peak_tps merchant 300"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().step, 5, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().step, 10, kWait);
         QCOMPARE(chart()->plot().highest(), 97'000); // merged buckets keep the peak
     }
 

@@ -1,0 +1,1 @@
+-- Only routines change: charts choose their resolution by the traffic, and mark outages, alarms, imports and restarts.
