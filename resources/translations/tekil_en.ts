@@ -4,26 +4,10 @@
 <context>
     <name>AccountWords</name>
     <message numerus="yes">
-        <source>%n active, %1</source>
-        <comment>reservations and their sum</comment>
-        <translation>
-            <numerusform>%n active, %1</numerusform>
-            <numerusform>%n active, %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 entries</source>
         <translation>
             <numerusform>%1 entry</numerusform>
             <numerusform>%1 entries</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n recently ended</source>
-        <comment>reservations</comment>
-        <translation>
-            <numerusform>%n recently ended</numerusform>
-            <numerusform>%n recently ended</numerusform>
         </translation>
     </message>
 </context>

@@ -214,36 +214,8 @@
         <translation>tahsilat</translation>
     </message>
     <message>
-        <source>none active</source>
-        <translation>aktif bloke yok</translation>
-    </message>
-    <message>
-        <source>more than %1 active, %2</source>
-        <translation>%1 adetten fazla aktif, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n active, %1</source>
-        <comment>reservations and their sum</comment>
-        <translation>
-            <numerusform>%n aktif, %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>completed %1</source>
-        <translation>tamamlandı %1</translation>
-    </message>
-    <message>
-        <source>released %1</source>
-        <translation>kaldırıldı %1</translation>
-    </message>
-    <message>
         <source>“%1” is not a currency.</source>
         <translation>“%1” geçerli bir para birimi değil.</translation>
-    </message>
-    <message>
-        <source>failed %1: %2</source>
-        <comment>when and why</comment>
-        <translation>başarısız %1: %2</translation>
     </message>
     <message>
         <source>resolution</source>
@@ -260,10 +232,6 @@
     <message>
         <source>closed since %1</source>
         <translation>kapanış %1</translation>
-    </message>
-    <message>
-        <source>refunded %1</source>
-        <translation>iade edildi %1</translation>
     </message>
     <message>
         <source>hot, %1 postings</source>
@@ -311,29 +279,6 @@
     <message>
         <source>refund</source>
         <translation>iade</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n recently ended</source>
-        <comment>reservations</comment>
-        <translation>
-            <numerusform>yakın zamanda kapanan %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>refund %1</source>
-        <translation>iade %1</translation>
-    </message>
-    <message>
-        <source>awaiting outcome: payment %1</source>
-        <translation>sonuç bekleniyor: ödeme %1</translation>
-    </message>
-    <message>
-        <source>payment %1</source>
-        <translation>ödeme %1</translation>
-    </message>
-    <message>
-        <source>Running balance matches the stored balance %1</source>
-        <translation>Yürüyen bakiye kayıtlı bakiyeyle tutuyor: %1</translation>
     </message>
     <message>
         <source>Out of balance: the stored balance %1 does not match the entries</source>
@@ -417,21 +362,12 @@
         <translation>geri dönen para çekme</translation>
     </message>
     <message>
-        <source>withdrawal: %1</source>
-        <comment>its status</comment>
-        <translation>para çekme: %1</translation>
-    </message>
-    <message>
         <source>A quotation mark is not closed.</source>
         <translation>Bir tırnak işareti kapanmamış.</translation>
     </message>
     <message>
         <source>dispute won</source>
         <translation>kazanılan itiraz</translation>
-    </message>
-    <message>
-        <source>held until its case ends</source>
-        <translation>vakası bitene kadar bloke</translation>
     </message>
     <message>
         <source>currency conversion</source>
@@ -456,6 +392,48 @@
     <message>
         <source>journal entry</source>
         <translation>yevmiye fişi</translation>
+    </message>
+    <message>
+        <source>top-up</source>
+        <translation>yükleme</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>yok</translation>
+    </message>
+    <message>
+        <source>more than %1</source>
+        <translation>%1 üzeri</translation>
+    </message>
+    <message>
+        <source>In doubt, and held until its case ends</source>
+        <translation>Şüpheli; vakası bitene kadar blokede</translation>
+    </message>
+    <message>
+        <source>Unknown for %1: %2 (%3)</source>
+        <comment>an age, a reason, a provider</comment>
+        <translation>%1 boyunca Belirsiz: %2 (%3)</translation>
+    </message>
+    <message>
+        <source>Authorized until %1</source>
+        <translation>%1 tarihine kadar provizyonda</translation>
+    </message>
+    <message>
+        <source>Processing at %1</source>
+        <comment>a provider</comment>
+        <translation>%1 sağlayıcısında işleniyor</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>İade</translation>
+    </message>
+    <message>
+        <source>Withdrawal</source>
+        <translation>Para çekme</translation>
+    </message>
+    <message>
+        <source>The entries add up to the stored balance</source>
+        <translation>Kayıtların toplamı saklanan bakiyeye eşit</translation>
     </message>
 </context>
 <context>
@@ -4383,6 +4361,10 @@
         <source>highest in this range</source>
         <translation>bu aralıktaki en yüksek</translation>
     </message>
+    <message>
+        <source>outage</source>
+        <translation>kesinti</translation>
+    </message>
 </context>
 <context>
     <name>ChartLines</name>
@@ -4429,6 +4411,25 @@
     <message>
         <source>not authenticated</source>
         <translation>kimliği doğrulanmadı</translation>
+    </message>
+</context>
+<context>
+    <name>ChartMarks</name>
+    <message>
+        <source>%1 outage</source>
+        <translation>%1 kesintisi</translation>
+    </message>
+    <message>
+        <source>%1 file imported</source>
+        <translation>%1 dosyası içe aktarıldı</translation>
+    </message>
+    <message>
+        <source>Engine started on %1</source>
+        <translation>%1 üzerinde motor başladı</translation>
+    </message>
+    <message>
+        <source>%1 (+%2 more)</source>
+        <translation>%1 (+%2 daha)</translation>
     </message>
 </context>
 <context>
@@ -11618,24 +11619,20 @@
         <translation>Tutar</translation>
     </message>
     <message>
-        <source>Age</source>
-        <translation>Süre</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <translation>Sonuç</translation>
-    </message>
-    <message>
-        <source>Record</source>
-        <translation>Kayıt</translation>
-    </message>
-    <message>
         <source>Invoice or reference</source>
         <translation>Fatura veya referans</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Başlangıç</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Why it is reserved</source>
+        <translation>Bloke nedeni</translation>
     </message>
 </context>
 <context>
@@ -16787,6 +16784,53 @@
         <source>Time range</source>
         <translation>Zaman aralığı</translation>
     </message>
+    <message>
+        <source>Custom range…</source>
+        <translation>Özel aralık…</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::charts::RangeDialog</name>
+    <message>
+        <source>Custom range</source>
+        <translation>Özel aralık</translation>
+    </message>
+    <message>
+        <source>Times are in the zone %1.</source>
+        <translation>Saatler %1 dilimindedir.</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Başlangıç</translation>
+    </message>
+    <message>
+        <source>Start time</source>
+        <translation>Başlangıç saati</translation>
+    </message>
+    <message>
+        <source>End</source>
+        <translation>Bitiş</translation>
+    </message>
+    <message>
+        <source>End time</source>
+        <translation>Bitiş saati</translation>
+    </message>
+    <message>
+        <source>Show range</source>
+        <translation>Aralığı göster</translation>
+    </message>
+    <message>
+        <source>Enter a day, and a time such as 14:30.</source>
+        <translation>Bir gün ve 14:30 gibi bir saat girin.</translation>
+    </message>
+    <message>
+        <source>The start must be in the past.</source>
+        <translation>Başlangıç geçmişte olmalı.</translation>
+    </message>
+    <message>
+        <source>The end must be after the start.</source>
+        <translation>Bitiş, başlangıçtan sonra olmalı.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::customers::CustomerSummary</name>
@@ -17871,10 +17915,6 @@
         <translation>eskiden yeniye</translation>
     </message>
     <message>
-        <source>more than %1 entries</source>
-        <translation>%1 adetten fazla kayıt</translation>
-    </message>
-    <message>
         <source>before %1, %2</source>
         <translation>%1 öncesi, %2</translation>
     </message>
@@ -17919,10 +17959,6 @@
         <translation>%1 numaralı hesap bulunamadı.</translation>
     </message>
     <message>
-        <source>Select one in the list.</source>
-        <translation>Listeden seçin.</translation>
-    </message>
-    <message>
         <source>before %1: balance %2</source>
         <translation>%1 öncesi: bakiye %2</translation>
     </message>
@@ -17963,12 +17999,24 @@
         <translation>Dışa aktar</translation>
     </message>
     <message>
-        <source>Show reservations</source>
-        <translation>Blokeleri göster</translation>
+        <source>Press Esc for the list of accounts.</source>
+        <translation>Hesap listesi için Esc tuşuna basın.</translation>
     </message>
     <message>
-        <source>Hide reservations</source>
-        <translation>Blokeleri gizle</translation>
+        <source>Account %1</source>
+        <translation>Hesap %1</translation>
+    </message>
+    <message>
+        <source>All accounts</source>
+        <translation>Tüm hesaplar</translation>
+    </message>
+    <message>
+        <source>Statement</source>
+        <translation>Ekstre</translation>
+    </message>
+    <message>
+        <source>Active reservations</source>
+        <translation>Aktif blokeler</translation>
     </message>
 </context>
 <context>
@@ -18071,20 +18119,8 @@
         <translation>Kullanılabilir</translation>
     </message>
     <message>
-        <source>available %1</source>
-        <translation>kullanılabilir %1</translation>
-    </message>
-    <message>
-        <source>reserved %1</source>
-        <translation>bloke %1</translation>
-    </message>
-    <message>
-        <source>no balance to chart</source>
-        <translation>gösterilecek bakiye yok</translation>
-    </message>
-    <message>
-        <source>Owes %1</source>
-        <translation>Borcu: %1</translation>
+        <source>Owes</source>
+        <translation>Borç</translation>
     </message>
 </context>
 <context>
@@ -18102,9 +18138,16 @@
         <translation>Bloke</translation>
     </message>
     <message>
-        <source>%1 to %2</source>
-        <comment>the lowest and highest amount</comment>
-        <translation>%1 – %2</translation>
+        <source>too many later entries to chart this period; use Statement</source>
+        <translation>bu dönemden sonra çok fazla kayıt var; Ekstre&apos;yi kullanın</translation>
+    </message>
+    <message>
+        <source>in %1 · out %2 in this period</source>
+        <translation>bu dönemde giren %1 · çıkan %2</translation>
+    </message>
+    <message>
+        <source>in %1 · out %2 since %3; Statement has the rest</source>
+        <translation>%3 sonrasında giren %1 · çıkan %2; öncesi Ekstre&apos;de</translation>
     </message>
 </context>
 <context>

@@ -17,12 +17,10 @@
 #include "ui/widgets/panels/message_band.h"
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
-#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QEvent>
-#include <QPainter>
 
 namespace tekil::ui::ledger {
 
@@ -36,7 +34,6 @@ constexpr auto kLeast = 1000ms; // the doorbell rings more often than an account
 constexpr int kSmallWindow = 600; // entries that may be read again every second; more of them seldom
 constexpr auto kReadAll = 10s;
 constexpr int kRows = 4; // of reservations, before they scroll
-constexpr int kLow = 780; // below this height, the reservations would leave the ledger fewer than ten rows
 
 std::optional<Amount> amountAt(const RecordModel& model, int row, int column)
 {
@@ -45,58 +42,6 @@ std::optional<Amount> amountAt(const RecordModel& model, int row, int column)
 }
 
 } // namespace
-
-CheckLine::CheckLine(QWidget* parent) : QWidget(parent)
-{
-    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-}
-
-QSize CheckLine::sizeHint() const
-{
-    return {px(400), px(36)};
-}
-
-void CheckLine::setAccount(const AccountRecord& record)
-{
-    m_record = record;
-    m_sentence = checkSentence(record);
-    m_note = checkNote(record);
-    setAccessibleName(m_sentence);
-    setAccessibleDescription(m_note);
-    setToolTip(m_sentence);
-    update();
-}
-
-void CheckLine::paintEvent(QPaintEvent*)
-{
-    const Tokens& t = tokensFor(this);
-    QPainter painter(this);
-    const bool wrong = m_record && checkStateOf(*m_record) == CheckState::Wrong;
-    painter.fillRect(rect(), wrong ? t.tintFailed : t.base);
-    drawHairline(painter, rect(), Qt::TopEdge, t.lineStrong);
-    if (!m_record)
-        return;
-    const int size = px(16);
-    const QRect sign(px(16), (height() - size) / 2, size, size);
-    if (wrong)
-        drawShape(painter, sign, Shape::Alarm1, Strength::Subject, t);
-    else if (checkStateOf(*m_record) == CheckState::Equal)
-        drawIcon(painter, sign, Icon::Check, t.ink);
-    else
-        drawShape(painter, sign, Shape::Waiting, Strength::Subject, t);
-    painter.setFont(faceFont(Face::Second, wrong ? QFont::DemiBold : QFont::Normal));
-    const int note = QFontMetrics(faceFont(Face::Second)).horizontalAdvance(m_note);
-    const int left = sign.right() + px(10), room = width() - px(16) - left;
-    // The sentence comes first: where both have no room the note is left to the accessible description.
-    const bool both = painter.fontMetrics().horizontalAdvance(m_sentence) + px(24) + note <= room;
-    painter.setPen(wrong ? t.failed : t.ink);
-    painter.drawText(QPoint(left, baselineOf(rect())), elideWhole(painter.fontMetrics(), m_sentence, room));
-    if (!both)
-        return;
-    painter.setFont(faceFont(Face::Second));
-    painter.setPen(t.ink2);
-    painter.drawText(QPoint(width() - px(16) - note, baselineOf(rect())), m_note);
-}
 
 AccountDetail::AccountDetail(Session* session, QWidget* parent)
     : RecordPane(parent), m_session(session), m_source(new EntrySource(session, this)), m_tablePlace(new QWidget),
@@ -107,15 +52,22 @@ AccountDetail::AccountDetail(Session* session, QWidget* parent)
       m_ledgerTitle(new Label({}, Face::Body, QFont::Bold)),
       m_ledgerScope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_failure(new MessageBand(MessageBand::Kind::Failed)), m_balance(new BalanceBlock),
-      m_chart(new BalanceChart(session)), m_check(new CheckLine), m_asOf(new Field(Field::Kind::Filter, {})),
-      m_legs(new EntriesBlock), m_toPayment(new Button({})), m_toOther(new Button({})), m_export(new Button({}))
+      m_period(new charts::RangeBox(session)), m_chart(new BalanceChart(session, m_period)), m_check(new CheckLine),
+      m_asOf(new Field(Field::Kind::Filter, {})), m_legs(new EntriesBlock), m_toPayment(new Button({})),
+      m_toOther(new Button({})), m_export(new Button({})), m_statement(new Button({})),
+      m_back(new IconButton(Icon::ChevronLeft, {}))
 {
+    m_period->setSeconds(30 * 86'400);
     build();
     makeTables();
     m_later.setSingleShot(true);
     connect(&m_later, &QTimer::timeout, this, &AccountDetail::refresh);
     connect(m_asOf, &Field::settled, this, &AccountDetail::applyAsOf);
     connect(m_export, &Button::clicked, this, &AccountDetail::exportEntries);
+    connect(m_back, &IconButton::clicked, this, &DetailView::closeRequested);
+    connect(m_statement, &Button::clicked, this,
+            [this] { Q_EMIT listWanted(u"reports"_s, u"statement %1"_s.arg(m_wanted)); });
+    connect(m_chart, &BalanceChart::historyRead, this, &AccountDetail::showAsOf);
     connect(m_toPayment, &Button::clicked, this, [this] { Q_EMIT recordWanted(u"record"_s, m_payment); });
     connect(m_toOther, &Button::clicked, this,
             [this] { Q_EMIT recordWanted(u"accounts"_s, QString::number(m_other)); });
@@ -129,56 +81,54 @@ AccountDetail::~AccountDetail()
     delete m_holds;
 }
 
+QLayout* AccountDetail::buildHead()
+{
+    auto* head = new QHBoxLayout;
+    head->setContentsMargins(px(8), px(12), px(16), px(8));
+    head->setSpacing(px(8));
+    m_headline->setElided(true);
+    m_asOf->setFixedWidth(px(210));
+    m_export->setLineIcon(Icon::Export);
+    for (QWidget* part : QWidgetList{m_back, m_id, m_headline, m_marks, m_period, m_statement})
+        head->addWidget(part, part == m_headline ? 1 : 0);
+    return head;
+}
+
 void AccountDetail::build()
 {
     QVBoxLayout* column = body();
-    const auto row = [&](std::initializer_list<Label*> labels, int above, int below) {
+    const auto titleRow = [column](Label* title, Label* scope) {
         auto* line = new QHBoxLayout;
-        line->setContentsMargins(px(16), px(above), px(16), px(below));
-        line->setSpacing(px(12));
-        for (Label* label : labels)
-            line->addWidget(label);
+        line->setContentsMargins(px(16), px(6), px(16), px(4));
+        line->setSpacing(px(8));
+        scope->setElided(true);
+        line->addWidget(title);
+        line->addWidget(scope, 1);
         column->addLayout(line);
         return line;
     };
-    m_headline->setElided(true);
-    QHBoxLayout* head = row({m_id, m_headline, m_marks}, 14, 8);
-    head->setStretch(1, 1);
+    column->addLayout(buildHead());
     column->addWidget(m_failure);
     m_failure->hide();
-    column->addWidget(m_balance);
-    column->addWidget(m_chart);
-    m_holdsScope->setElided(true);
-    QHBoxLayout* reservations = row({m_holdsTitle, m_holdsScope}, 4, 2);
-    reservations->setStretch(1, 1);
-    reservations->addWidget(m_toggleHolds = new Button({}));
-    connect(m_toggleHolds, &Button::clicked, this, [this] {
-        m_showsHolds = m_holdsPlace->isHidden();
-        showHolds();
-    });
+    auto* money = new QHBoxLayout;
+    money->addWidget(m_balance);
+    money->addWidget(m_chart, 1);
+    m_chart->setMinimumHeight(px(176));
+    m_chart->setMaximumHeight(px(320));
+    column->addLayout(money, 2);
+    titleRow(m_holdsTitle, m_holdsScope);
     column->addWidget(m_holdsPlace);
-    auto* holds = new QVBoxLayout(m_holdsPlace);
-    holds->setContentsMargins(0, 0, 0, 0);
-    m_ledgerScope->setElided(true);
-    QHBoxLayout* ledger = row({m_ledgerTitle, m_ledgerScope}, 4, 6);
-    ledger->setStretch(1, 1);
-    m_asOf->setFixedWidth(px(250));
-    ledger->addWidget(m_asOf);
-    m_export->setLineIcon(Icon::Export);
-    ledger->addWidget(m_export);
-    auto* error = new QHBoxLayout;
-    error->setContentsMargins(px(16), 0, px(16), 0);
-    error->addStretch(1);
+    QHBoxLayout* ledger = titleRow(m_ledgerTitle, m_ledgerScope);
+    for (QWidget* part : QWidgetList{m_check, m_asOf, m_export})
+        ledger->addWidget(part);
     auto* why = new FieldError(m_asOf);
     why->setFixedWidth(px(360));
-    error->addWidget(why);
-    column->addLayout(error);
-    auto* place = new QVBoxLayout(m_tablePlace);
-    place->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_tablePlace, 1);
+    column->addWidget(why, 0, Qt::AlignRight);
+    for (QWidget* place : {m_holdsPlace, m_tablePlace})
+        (new QVBoxLayout(place))->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_tablePlace, 3);
     m_legsPanel = buildLegs();
     column->addWidget(m_legsPanel);
-    column->addWidget(m_check);
 }
 
 QWidget* AccountDetail::buildLegs()
@@ -231,7 +181,7 @@ void AccountDetail::makeTables()
         m_asOf->setFocus();
     });
     connect(m_holds, &RecordTable::activated, this, [this](const QString& id) {
-        const QString link = m_held->paymentOf(id);
+        const QString link = m_held->holderOf(id);
         Q_EMIT recordWanted(u"record"_s, link);
     });
     for (const auto signal : {&RecordModel::statusChanged, &RecordModel::totalChanged})
@@ -313,7 +263,7 @@ void AccountDetail::answer(std::int64_t accountId, const Answer& got)
     std::optional<AccountRecord> read = recordOf(got.rows);
     if (!read) {
         m_record.reset();
-        return showNothing(tr("Account %1 not found.").arg(accountId), tr("Select one in the list."));
+        return showNothing(tr("Account %1 not found.").arg(accountId), tr("Press Esc for the list of accounts."));
     }
     m_record = std::move(read);
     showRecord();
@@ -328,7 +278,7 @@ void AccountDetail::showNothing(const QString& what, const QString& wayOut)
 void AccountDetail::showRecord()
 {
     showBody();
-    m_id->setText(QString::number(m_record->id));
+    m_id->setText(tr("Account %1").arg(m_record->id));
     m_headline->setText(headlineOf(*m_record));
     m_headline->setToolTip(m_headline->text());
     m_marks->setText(marksOf(*m_record));
@@ -347,9 +297,7 @@ void AccountDetail::showHolds()
     m_held->setAccount(*m_record);
     m_holdsScope->setText(holdsOf(*m_record));
     const int rows = std::min(m_held->rowCount(), kRows);
-    m_holdsPlace->setVisible(rows > 0 && m_showsHolds.value_or(height() >= px(kLow)));
-    m_toggleHolds->setEnabled(rows > 0);
-    m_toggleHolds->setText(m_holdsPlace->isHidden() ? tr("Show reservations") : tr("Hide reservations"));
+    m_holdsPlace->setVisible(rows > 0);
     m_holdsPlace->setFixedHeight(px(28) * (rows + 1) + 1);
 }
 
@@ -360,13 +308,8 @@ void AccountDetail::showAsOf()
         return;
     const bool newest = m_model->query().order == Qt::DescendingOrder;
     const QString order = newest ? tr("newest first") : tr("oldest first");
-    if (m_untilUs == 0) {
-        const QString all = m_record->check.minor.isEmpty()
-                                ? tr("more than %1 entries").arg(formatter().count(m_record->check.entries - 1))
-                                : entriesText(m_record->check.entries);
-        m_ledgerScope->setText(all + u", "_s + order);
-        return;
-    }
+    if (m_untilUs == 0)
+        return m_ledgerScope->setText(m_chart->totalsText());
     const QString moment = formatter().full(m_untilUs);
     if (m_model->status().kind != RecordStatus::Kind::Ready || !newest || !m_model->atHead())
         return m_ledgerScope->setText(tr("before %1, %2").arg(moment, order));
@@ -455,6 +398,7 @@ void AccountDetail::tick()
     if (!m_session->state().reads())
         return;
     m_held->setNow(m_session->serverNowUs());
+    m_holds->mainView()->viewport()->update(); // a reason has its age
 }
 
 QString AccountDetail::statusPart() const
@@ -473,7 +417,9 @@ QString AccountDetail::statusPart() const
 void AccountDetail::retranslate()
 {
     setAccessibleName(tr("Account"));
-    m_holdsTitle->setText(tr("Reservations"));
+    m_back->setIcon(Icon::ChevronLeft, tr("All accounts"));
+    m_statement->setText(tr("Statement"));
+    m_holdsTitle->setText(tr("Active reservations"));
     m_ledgerTitle->setText(tr("Ledger"));
     m_holds->mainView()->setAccessibleName(tr("Reservations"));
     m_table->mainView()->setAccessibleName(tr("Ledger"));
@@ -499,13 +445,6 @@ void AccountDetail::changeEvent(QEvent* event)
         showRecord();
     if (m_session->state().reads())
         readLegs(std::exchange(m_entry, {}));
-}
-
-void AccountDetail::resizeEvent(QResizeEvent* event)
-{
-    QWidget::resizeEvent(event);
-    if (m_record)
-        showHolds();
 }
 
 } // namespace tekil::ui::ledger

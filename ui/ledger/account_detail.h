@@ -1,8 +1,10 @@
-// One account in reading order: what it is, its sum, its reservations, its ledger, and whether the two agree.
+// The page of one account: its money now and over time, its active reservations, and its ledger.
 #pragma once
 
+#include "ui/charts/range_box.h"
 #include "ui/db/session.h"
 #include "ui/ledger/account_record.h"
+#include "ui/ledger/check_line.h"
 #include "ui/lists/record_pane.h"
 #include "ui/widgets/tables/record_model.h"
 
@@ -19,7 +21,6 @@ namespace tekil::ui::ledger {
 
 class BalanceBlock;
 class BalanceChart;
-class CheckLine;
 class EntrySource;
 class ReservationModel;
 
@@ -40,6 +41,8 @@ public:
     QString statusPart() const; // "Ledger 13 of 248 entries"
     BalanceBlock* balance() const { return m_balance; }
     BalanceChart* chart() const { return m_chart; }
+    charts::RangeBox* period() const { return m_period; }
+    Button* statementButton() const { return m_statement; }
     RecordTable* ledger() const { return m_table; }
     RecordTable* reservations() const { return m_holds; }
     KeysetModel* entries() const { return m_model; }
@@ -54,10 +57,10 @@ public:
 
 protected:
     void changeEvent(QEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void build();
+    QLayout* buildHead();
     QWidget* buildLegs();
     void makeTables();
     void exportEntries();
@@ -83,12 +86,14 @@ private:
     Label *m_id, *m_headline, *m_marks, *m_holdsTitle, *m_holdsScope, *m_ledgerTitle, *m_ledgerScope;
     MessageBand* m_failure;
     BalanceBlock* m_balance;
+    charts::RangeBox* m_period;
     BalanceChart* m_chart;
     CheckLine* m_check;
     Field* m_asOf;
     EntriesBlock* m_legs;
     Button *m_toPayment, *m_toOther;
-    Button* m_export;
+    Button *m_export, *m_statement;
+    IconButton* m_back;
     std::int64_t m_wanted = 0; // 0: none
     std::int64_t m_untilUs = 0; // the first instant of the ledger that is not shown; 0: all is
     std::optional<AccountRecord> m_record;
@@ -99,26 +104,6 @@ private:
     QString m_entry; // whose legs are shown
     QString m_payment;
     qint64 m_other = 0;
-    Button* m_toggleHolds = nullptr;
-    std::optional<bool> m_showsHolds; // once the operator has chosen
-};
-
-// Whether the entries add up to what stands on the account: shape and words, and when that was looked at.
-class CheckLine : public QWidget {
-    Q_OBJECT
-public:
-    explicit CheckLine(QWidget* parent = nullptr);
-    void setAccount(const AccountRecord& record);
-    QString sentence() const { return m_sentence; }
-    QString note() const { return m_note; }
-    QSize sizeHint() const override;
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
-private:
-    std::optional<AccountRecord> m_record;
-    QString m_sentence, m_note;
 };
 
 } // namespace tekil::ui::ledger

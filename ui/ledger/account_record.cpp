@@ -14,22 +14,8 @@ constexpr qsizetype kMostHeld = 100; // one more is read, to know that there are
 
 Hold holdOf(const Row& row)
 {
-    const std::optional<ReservationState> state = reservationStateFromName(row.text(4).toStdString());
-    const bool isWithdrawal = row.text(2) == u"withdrawal"_s, isForCase = row.text(2) == u"case"_s;
-    const std::optional<Shape> holder = isWithdrawal || isForCase ? Shape::Processing : statusFromName(row.text(8));
-    TEKIL_CHECK(state.has_value() && holder.has_value());
-    return {row.text(0),
-            row.text(1),
-            row.text(2) == u"refund"_s,
-            row.int64(3),
-            *state,
-            row.int64(5),
-            row.int64Or(6, 0),
-            row.text(7),
-            *holder,
-            row.text(9),
-            isWithdrawal ? row.text(8) : QString(),
-            isForCase};
+    return {row.text(0), row.text(1), row.text(2), row.int64(3), row.int64(4),      row.text(5),
+            row.text(6), row.text(7), row.text(8), row.text(9),  row.int64Or(10, 0)};
 }
 
 PostingMode modeOf(const QString& name)
@@ -45,14 +31,14 @@ QVector<Query> recordQueries(std::int64_t accountId)
 {
     namespace sqlLedger = sql::console::ledger;
     QVector<Query> queries;
-    for (const sql::Statement& one : {sqlLedger::account, sqlLedger::held, sqlLedger::ended})
+    for (const sql::Statement& one : {sqlLedger::account, sqlLedger::held})
         queries << statement(one, {{u":account_id"_s, qlonglong(accountId)}});
     return queries;
 }
 
 std::optional<AccountRecord> recordOf(const QVector<Rows>& rows)
 {
-    TEKIL_CHECK(rows.size() >= 3);
+    TEKIL_CHECK(rows.size() >= 2);
     if (rows.at(0).isEmpty())
         return std::nullopt;
     const Row& row = rows.at(0).front();
@@ -83,8 +69,6 @@ std::optional<AccountRecord> recordOf(const QVector<Rows>& rows)
     record.moreHeld = record.held.size() > kMostHeld;
     if (record.moreHeld)
         record.held.resize(kMostHeld);
-    for (const Row& hold : rows.at(2))
-        record.ended << holdOf(hold);
     return record;
 }
 

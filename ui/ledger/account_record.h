@@ -11,18 +11,14 @@ namespace tekil::ui::ledger {
 // plain: one row. Sharded: sub-balances. Append-only: credits are rows of their own until they are folded in.
 enum class PostingMode : std::uint8_t { Plain, Sharded, AppendOnly };
 
+// An active reservation.
 struct Hold {
-    QString operationId; // the payment's, or the refund's own
-    QString paymentId; // or a withdrawal's link
-    bool isRefund = false;
-    std::int64_t amountMinor = 0;
-    ReservationState state = ReservationState::Active;
-    std::int64_t createdUs = 0, endedUs = 0; // endedUs is 0 while Active
-    QString invoice;
-    Shape holder = Shape::Processing; // of what it is held for
-    QString failure; // the decline's or the failure's code
-    QString withdrawalStatus = {}; // if it is held for a withdrawal
-    bool isForCase = false;
+    QString operationId; // the reservation's own
+    QString recordId; // of the payment, refund or withdrawal that it is held for
+    QString holder; // payment, refund, withdrawal or case
+    std::int64_t amountMinor = 0, createdUs = 0;
+    QString invoice, merchant, provider, status, unknownReason; // of that record
+    std::int64_t authorizedUntilUs = 0;
     friend bool operator==(const Hold&, const Hold&) = default;
 };
 
@@ -52,7 +48,6 @@ struct AccountRecord {
     std::int64_t owedMinor = 0;
     QVector<Hold> held; // the oldest first
     bool moreHeld = false; // than were read
-    QVector<Hold> ended; // the last first
     friend bool operator==(const AccountRecord&, const AccountRecord&) = default;
 };
 

@@ -4,9 +4,7 @@
 #include "ui/records/days/account_names.h"
 #include "ui/records/overview/overview_words.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/records/transfers/movement_text.h"
 #include "ui/widgets/text/format.h"
-#include "ui/widgets/text/moment.h"
 #include "ui/widgets/theme/state_shape.h"
 
 #include <QCoreApplication>
@@ -70,6 +68,7 @@ QString entryWord(const QString& kind)
 {
     static const QHash<QString, const char*> words{
         {u"charge"_s, QT_TRANSLATE_NOOP("AccountWords", "charge")},
+        {u"top_up"_s, QT_TRANSLATE_NOOP("AccountWords", "top-up")},
         {u"funding"_s, QT_TRANSLATE_NOOP("AccountWords", "funding")},
         {u"reversal"_s, QT_TRANSLATE_NOOP("AccountWords", "refund")},
         {u"resolution"_s, QT_TRANSLATE_NOOP("AccountWords", "resolution")},
@@ -123,44 +122,30 @@ QString marksOf(const AccountRecord& record)
 
 QString holdsOf(const AccountRecord& record)
 {
-    QStringList parts;
     if (record.held.isEmpty())
-        parts << Words::tr("none active");
-    else if (record.moreHeld)
-        parts << Words::tr("more than %1 active, %2")
-                     .arg(formatter().count(record.held.size()),
-                          formatter().money(record.reservedMinor, record.exponent, record.currency));
-    else
-        parts << Words::tr("%n active, %1", "reservations and their sum", static_cast<int>(record.held.size()))
-                     .arg(formatter().money(record.reservedMinor, record.exponent, record.currency));
-    if (!record.ended.isEmpty())
-        parts << Words::tr("%n recently ended", "reservations", static_cast<int>(record.ended.size()));
-    return parts.join(u" · "_s);
+        return Words::tr("none");
+    const QString count = formatter().count(record.held.size());
+    return (record.moreHeld ? Words::tr("more than %1").arg(count) : count) + u" · "_s
+           + formatter().money(record.reservedMinor, record.exponent, record.currency);
 }
 
-QString outcomeOf(const Hold& hold, std::int64_t nowUs)
+StateWord reasonOf(const Hold& hold, std::int64_t nowUs)
 {
-    if (hold.isForCase)
-        return Words::tr("held until its case ends");
-    if (!hold.withdrawalStatus.isEmpty())
-        return Words::tr("withdrawal: %1", "its status")
-            .arg(hold.failure.isEmpty() ? ui::statusWord(hold.withdrawalStatus).word
-                                        : transfers::withdrawalFailure(hold.failure));
-    const QString state = wordOf(hold.holder), moment = momentText(hold.endedUs, nowUs);
-    switch (hold.state) {
-    case ReservationState::Active:
-        if (hold.isRefund)
-            return Words::tr("refund %1").arg(state);
-        return hold.holder == Shape::Unknown ? Words::tr("awaiting outcome: payment %1").arg(state)
-                                             : Words::tr("payment %1").arg(state);
-    case ReservationState::Finalized:
-        return hold.isRefund ? Words::tr("refunded %1").arg(moment) : Words::tr("completed %1").arg(moment);
-    case ReservationState::Released:
-        return hold.failure.isEmpty() || hold.holder == Shape::Canceled
-                   ? Words::tr("released %1").arg(moment)
-                   : Words::tr("failed %1: %2", "when and why").arg(moment, payments::failureSentence(hold.failure));
-    }
-    return {};
+    if (hold.holder == u"case"_s)
+        return {Shape::Warning, Words::tr("In doubt, and held until its case ends"), hold.holder};
+    StateWord reason = ui::statusWord(hold.status);
+    if (hold.status == u"Unknown"_s)
+        reason.word = Words::tr("Unknown for %1: %2 (%3)", "an age, a reason, a provider")
+                          .arg(formatter().age(nowUs - hold.createdUs), payments::reasonInShort(hold.unknownReason),
+                               hold.provider);
+    else if (hold.authorizedUntilUs > 0)
+        reason.word = Words::tr("Authorized until %1").arg(formatter().date(hold.authorizedUntilUs));
+    else if (hold.status == u"Processing"_s)
+        reason.word = Words::tr("Processing at %1", "a provider").arg(hold.provider);
+    if (hold.holder != u"payment"_s)
+        reason.word = (hold.holder == u"refund"_s ? Words::tr("Refund") : Words::tr("Withdrawal")) + u" · "_s
+                      + reason.word;
+    return reason;
 }
 
 QString entriesText(std::int64_t entries)
@@ -184,7 +169,7 @@ QString checkSentence(const AccountRecord& record)
 {
     const QString stored = money(record.postedMinor, record);
     switch (checkStateOf(record)) {
-    case CheckState::Equal: return Words::tr("Running balance matches the stored balance %1").arg(stored);
+    case CheckState::Equal: return Words::tr("The entries add up to the stored balance");
     case CheckState::Wrong:
         return record.check.minor.isEmpty() || record.check.minor == record.postedMinor
                    ? Words::tr("Out of balance: the stored balance %1 does not match the entries").arg(stored)

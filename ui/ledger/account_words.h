@@ -4,6 +4,7 @@
 #include "ui/ledger/account_filter.h"
 #include "ui/ledger/account_record.h"
 #include "ui/ledger/as_of.h"
+#include "ui/widgets/tables/record_model.h"
 
 namespace tekil::ui::ledger {
 
@@ -18,10 +19,10 @@ QString headlineOf(const AccountRecord& record);
 // "hot, 41.2 /s postings", "closed since 2026-03-04"; empty where there is nothing to mark.
 QString marksOf(const AccountRecord& record);
 
-// "2 active 2,250.00 TRY · last 2 ended"
+// "2 · 2,250.00 TRY"
 QString holdsOf(const AccountRecord& record);
-// "proof: payment is Unknown", "completed 13:19:44"
-QString outcomeOf(const Hold& hold, std::int64_t nowUs);
+// "Unknown for 36 h: No response (oldbank)", "Authorized until 2026-03-11"
+StateWord reasonOf(const Hold& hold, std::int64_t nowUs);
 
 QString entriesText(std::int64_t entries); // "1 entry", "2,480 entries"
 

@@ -4,6 +4,7 @@
 #include "sql_console.h"
 #include "ui/db/problem.h"
 #include "ui/ledger/account_words.h"
+#include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"
 
 #include <QRegularExpression>
@@ -28,14 +29,13 @@ FindHit hitOf(const Row& row)
 QVector<Column> accountColumns()
 {
     QVector<Column> columns{
-        {u"account"_s, AccountsPage::tr("No."), ColumnKind::Text, 68, false, true, false},
-        {u"owner"_s, AccountsPage::tr("Owner"), ColumnKind::Text, 128},
-        {u"reserved"_s, AccountsPage::tr("Reserved"), ColumnKind::Money, 84},
-        {u"available"_s, AccountsPage::tr("Available"), ColumnKind::Money, 96, false, false, false},
+        {u"account"_s, AccountsPage::tr("No."), ColumnKind::Text, 96, false, true, false},
+        {u"owner"_s, AccountsPage::tr("Owner"), ColumnKind::Text, 400},
+        {u"reserved"_s, AccountsPage::tr("Reserved"), ColumnKind::Money, 160},
+        {u"available"_s, AccountsPage::tr("Available"), ColumnKind::Money, 160, false, false, false},
         {u"currency"_s, {}, ColumnKind::Currency, 44, false, false, false},
     };
     columns[0].whole = true;
-    columns[1].secondary = true;
     columns[2].dropOrder = 1;
     return columns;
 }
@@ -92,15 +92,76 @@ AccountsPage::AccountsPage(Session* session)
 {
     header().row->addWidget(views());
     column()->addWidget(m_books);
-    connect(table(), &RecordTable::activated, this, [this] { detail()->ledger()->setFocus(Qt::OtherFocusReason); });
-    // The account that is open keeps its place in the list, and where none is the first one opens.
-    connect(model(), &QAbstractItemModel::rowsInserted, table(), [this] {
-        if (detail()->accountId() == 0)
-            table()->select(model()->recordId(0));
-        else if (table()->currentId() != detail()->recordId())
-            table()->select(detail()->recordId());
+    splitter()->widget(0)->setMaximumWidth(QWIDGETSIZE_MAX);
+    detail()->hide();
+    // Through the window, which remembers the list for Back.
+    const auto openRow = [this](const QString& id) { Q_EMIT recordWanted(u"accounts"_s, id); };
+    connect(table(), &RecordTable::activated, this, openRow);
+    for (const RecordView* view : {table()->mainView(), table()->frozenView()})
+        connect(view, &QAbstractItemView::clicked, this,
+                [this, openRow](const QModelIndex& index) { openRow(model()->recordId(index.row())); });
+    connect(detail(), &DetailView::closeRequested, this, [openRow] { openRow({}); });
+    connect(detail(), &DetailView::changed, this, [this] {
+        if (hasFocus()) // the ledger is hidden until the account is read
+            focusContent();
     });
     start();
+}
+
+void AccountsPage::open(const QString& accountId)
+{
+    const bool wasAccount = showsAccount();
+    splitter()->widget(0)->setVisible(accountId.isEmpty());
+    detail()->setHidden(accountId.isEmpty());
+    if (!accountId.isEmpty()) {
+        table()->select(accountId);
+        detail()->open(accountId);
+    }
+    if (wasAccount != showsAccount())
+        refreshRows();
+    if (isVisible())
+        focusContent();
+    Q_EMIT statusChanged();
+}
+
+PagePlace AccountsPage::place() const
+{
+    return {filter(), showsAccount() ? detail()->recordId() : QString()};
+}
+
+void AccountsPage::goTo(const PagePlace& place)
+{
+    if (place.filter != filter())
+        showFiltered(place.filter);
+    open(place.record);
+}
+
+void AccountsPage::showFiltered(const QString& filter)
+{
+    open({});
+    ListPage::showFiltered(filter);
+}
+
+bool AccountsPage::clearFilter()
+{
+    if (!showsAccount())
+        return ListPage::clearFilter();
+    Q_EMIT detail()->closeRequested();
+    return true;
+}
+
+void AccountsPage::focusContent()
+{
+    if (!showsAccount())
+        return ListPage::focusContent();
+    (detail()->ledger()->isVisible() ? static_cast<QWidget*>(detail()->ledger()) : this)
+        ->setFocus(Qt::ShortcutFocusReason);
+}
+
+void AccountsPage::focusFilter()
+{
+    open({});
+    ListPage::focusFilter();
 }
 
 void AccountsPage::tick()
@@ -111,9 +172,10 @@ void AccountsPage::tick()
 
 void AccountsPage::refreshRows()
 {
+    if (showsAccount())
+        return detail()->refresh();
     if (takeFullRefresh())
         model()->refresh();
-    detail()->refresh();
     readBooks();
 }
 
@@ -162,10 +224,7 @@ QString AccountsPage::countText(std::int64_t /*count*/, bool isExact) const
 
 QStringList AccountsPage::statusParts() const
 {
-    QStringList parts = ListPage::statusParts();
-    if (const QString ledger = detail()->statusPart(); !ledger.isEmpty())
-        parts << ledger;
-    return parts;
+    return showsAccount() ? QStringList{detail()->statusPart()} : ListPage::statusParts();
 }
 
 void AccountsPage::find(const QString& text, std::function<void(const FindAnswer&)> then)

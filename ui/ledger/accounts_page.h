@@ -1,4 +1,4 @@
-// The page Accounts: the list with its filter, and beside it the chosen account.
+// The page Accounts: the list with its filter, or in its place the account that is open.
 #pragma once
 
 #include "ui/ledger/account_detail.h"
@@ -16,6 +16,13 @@ public:
     Icon icon() const override { return Icon::Accounts; }
     QStringList statusParts() const override;
     void tick() override;
+    void open(const QString& accountId) override; // an empty one returns to the list
+    PagePlace place() const override;
+    void goTo(const PagePlace& place) override;
+    void showFiltered(const QString& filter) override;
+    bool clearFilter() override;
+    void focusContent() override;
+    void focusFilter() override;
     bool finds() const override { return true; }
     void find(const QString& text, std::function<void(const FindAnswer&)> then) override;
 
@@ -29,6 +36,8 @@ private:
     QString matchText() const override;
     void retranslate() override;
     void refreshRows() override;
+    void showRecord(const QString& /*id*/) override {} // moving through the list opens nothing
+    bool showsAccount() const { return !detail()->isHidden(); }
     void readBooks();
     void showBooks();
 

@@ -1,14 +1,15 @@
 #include "ui/ledger/balance_chart.h"
 
 #include "sql_console.h"
-#include "ui/charts/axis.h"
-#include "ui/charts/series_style.h"
 #include "ui/db/list_query.h"
+#include "ui/db/problem.h"
 #include "ui/ledger/account_record.h"
+#include "ui/records/overview/overview_words.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/language_change.h"
+#include "ui/widgets/text/moment.h"
 
 #include <QElapsedTimer>
-#include <QPainter>
 
 #include <algorithm>
 
@@ -16,24 +17,45 @@ namespace tekil::ui::ledger {
 
 using namespace Qt::Literals::StringLiterals;
 
-BalanceChart::BalanceChart(Session* session) : m_session(session)
+namespace {
+
+// Of ledger.history.
+enum SeriesField : std::uint8_t { PointUs, AvailableMinor, ReservedMinor, TotalIn, TotalOut, IsCut };
+
+// Whole amounts without their decimals, which an axis does not need.
+QString axisAmount(std::int64_t minor, int exponent)
 {
-    setFixedHeight(px(84));
+    std::int64_t unit = 1;
+    for (int digit = 0; digit < exponent; ++digit)
+        unit *= 10;
+    return minor % unit == 0 ? formatter().amount(minor / unit, 0) : formatter().amount(minor, exponent);
+}
+
+} // namespace
+
+BalanceChart::BalanceChart(Session* session, charts::RangeBox* period) : m_session(session), m_period(period)
+{
     m_later.setSingleShot(true);
     connect(&m_later, &QTimer::timeout, this, &BalanceChart::read);
+    connect(period, &charts::RangeBox::chosen, this, &BalanceChart::read);
+    connect(this, &MetricChart::rangeSelected, this, [this](charts::TimeRange range) {
+        m_period->setCustom(range);
+        read();
+    });
+    onLanguageChange(this, [this] { showPoints(); });
 }
 
 void BalanceChart::follow(const AccountRecord& account)
 {
-    setAccessibleName(tr("Available and reserved money over time"));
     m_exponent = account.exponent;
     const std::pair balance(account.availableMinor, account.reservedMinor);
     const bool hasChanged = std::exchange(m_balance, balance) != balance;
     if (std::exchange(m_accountId, account.id) != account.id) {
-        m_points.clear();
-        update();
+        m_points.reset();
+        m_problem.clear();
+        showPoints();
         read();
-    } else if ((hasChanged || m_points.isEmpty()) && !m_later.isActive()) {
+    } else if (((hasChanged && m_period->endsNow()) || !m_points) && !m_later.isActive()) {
         m_later.start(static_cast<int>(m_pause.remainingTime()));
     }
 }
@@ -46,64 +68,62 @@ void BalanceChart::read()
     m_pause.setRemainingTime(kLeastPauseMs);
     QElapsedTimer reading;
     reading.start();
-    const Query query = statement(sql::console::ledger::history, {{u":account_id"_s, qint64{m_accountId}}});
-    m_request = m_session->ask(Lane::Inspector, {query}, this, [this, reading](const Answer& answer) {
+    charts::TimeRange range = m_period->range();
+    const Query query = statement(sql::console::ledger::history,
+                                  {{u":account_id"_s, qint64{m_accountId}},
+                                   {u":from"_s, qint64{range.from}},
+                                   {u":until"_s, qint64{m_period->endsNow() ? 0 : range.until}}});
+    if (m_period->endsNow())
+        range.until = m_session->serverNowUs() / 1'000'000 + 2;
+    m_request = m_session->ask(Lane::Inspector, {query}, this, [this, reading, range](const Answer& answer) {
         m_pause.setRemainingTime(std::clamp<qint64>(kPausePerMs * reading.elapsed(), kLeastPauseMs, 300'000));
-        m_points = answer.failed() ? Rows() : answer.rows.front();
-        update();
+        m_range = range;
+        m_problem = answer.failed() ? problemOf(*answer.error).what : QString();
+        m_points = answer.failed() ? std::nullopt : std::optional(answer.rows.front());
+        showPoints();
     });
 }
 
-void BalanceChart::paintEvent(QPaintEvent* /*event*/)
+void BalanceChart::showPoints()
 {
-    if (m_points.size() < 2)
-        return;
-    QPainter painter(this);
-    painter.setFont(faceFont(Face::Small));
-    const int half = (width() - px(56)) / 2;
-    paintSeries(painter, QRect(px(16), 0, half, height()), 1, tr("Available"));
-    paintSeries(painter, QRect(width() - px(16) - half, 0, half, height()), 2, tr("Reserved"));
+    charts::Plot plot;
+    plot.title = tr("Available and reserved money over time");
+    plot.hasHeadline = false;
+    plot.isStepped = plot.isStacked = true;
+    plot.axisText = [exponent = m_exponent](std::int64_t minor) { return axisAmount(minor, exponent); };
+    plot.valueText = [exponent = m_exponent](std::int64_t minor) { return formatter().amount(minor, exponent); };
+    plot.lines = {{u"available"_s, {}, tr("Available"), {}, {.color = 0}},
+                  {u"reserved"_s, {}, tr("Reserved"), {}, {.color = 1}}};
+    for (const Row& row : m_points.value_or(Rows())) {
+        const std::int64_t second = row.int64(PointUs) / 1'000'000;
+        for (const auto& [line, field] : {std::pair(0, AvailableMinor), std::pair(1, ReservedMinor)}) {
+            QVector<charts::Point>& points = plot.lines[line].points;
+            if (!points.isEmpty() && points.back().at == second)
+                points.removeLast();
+            points << charts::Point{second, row.int64(field)};
+        }
+    }
+    if (const QVector<charts::Point>& points = plot.lines.front().points; !points.isEmpty()) {
+        plot.range = {points.front().at, std::max(m_range.until, points.back().at + 1)};
+        plot.step = std::max<std::int64_t>(1, plot.range.seconds() / 240); // of the keyboard's crosshair
+    }
+    setPlot(plot);
+    Q_EMIT historyRead();
 }
 
-void BalanceChart::paintSeries(QPainter& painter, const QRect& box, int field, const QString& title) const
+QString BalanceChart::totalsText() const
 {
-    const Tokens& t = tokensFor(this);
-    const auto [lowest, highest] = std::ranges::minmax(m_points, {},
-                                                       [field](const Row& row) { return row.int64(field); });
-    const std::int64_t low = lowest.int64(field), high = highest.int64(field);
-    const QString lowText = formatter().amount(low, m_exponent), highText = formatter().amount(high, m_exponent);
-    const QRect area = box.adjusted(0, px(20), 0, -px(18));
-    const charts::TimeRange range{m_points.front().int64(0) / 1'000'000, m_points.back().int64(0) / 1'000'000};
-    const auto xOf = [&](std::int64_t us) {
-        return area.left()
-               + area.width() * qreal(us - m_points.front().int64(0))
-                     / qreal(m_points.back().int64(0) - m_points.front().int64(0));
-    };
-    const auto widthOf = [&painter](const QString& text) { return painter.fontMetrics().horizontalAdvance(text); };
-    painter.setPen(t.ink2);
-    painter.drawText(box, Qt::AlignLeft | Qt::AlignTop, title);
-    painter.drawText(box, Qt::AlignRight | Qt::AlignTop,
-                     low == high ? lowText : tr("%1 to %2", "the lowest and highest amount").arg(lowText, highText));
-    for (const Qt::Edge edge : {Qt::TopEdge, Qt::BottomEdge})
-        drawHairline(painter, area, edge, t.line);
-    painter.setPen(t.ink3);
-    for (const charts::Tick& tick : charts::timeTicks(range, area.width(), widthOf))
-        if (const qreal x = xOf(tick.at * 1'000'000) - widthOf(tick.text) / 2.0;
-            x >= box.left() && x + widthOf(tick.text) <= box.right())
-            painter.drawText(QPointF(x, box.bottom() - px(4)), tick.text);
-    QPolygonF line;
-    for (const Row& point : m_points) {
-        const qreal share = low == high ? (high > 0 ? 0.5 : 0)
-                                        : (qreal(point.int64(field)) - qreal(low)) / (qreal(high) - qreal(low));
-        if (!line.isEmpty())
-            line << QPointF(xOf(point.int64(0)), line.back().y());
-        line << QPointF(xOf(point.int64(0)), area.bottom() - (area.height() - 1) * share);
-    }
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(charts::seriesPen({.color = field - 1}, t));
-    painter.drawPolyline(line);
-    painter.restore();
+    if (!m_points)
+        return m_problem;
+    if (m_points->isEmpty())
+        return tr("too many later entries to chart this period; use Statement");
+    const Row& first = m_points->front();
+    const QString in = overview::totalText(first.text(TotalIn), m_exponent),
+                  out = overview::totalText(first.text(TotalOut), m_exponent);
+    if (!first.boolean(IsCut))
+        return tr("in %1 · out %2 in this period").arg(in, out);
+    return tr("in %1 · out %2 since %3; Statement has the rest")
+        .arg(in, out, momentText(first.int64(PointUs), m_session->serverNowUs()));
 }
 
 } // namespace tekil::ui::ledger

@@ -1,34 +1,40 @@
-// An account's available and reserved money over time. Each has its own scale, because they often differ greatly.
+// An account's available and reserved money over a period, stacked, so that the upper edge is the posted balance.
 #pragma once
 
+#include "ui/charts/metric_chart.h"
+#include "ui/charts/range_box.h"
 #include "ui/db/session.h"
 
 #include <QDeadlineTimer>
 #include <QTimer>
-#include <QWidget>
 
 namespace tekil::ui::ledger {
 
 struct AccountRecord;
 
-class BalanceChart : public QWidget {
+class BalanceChart : public charts::MetricChart {
     Q_OBJECT
 public:
-    explicit BalanceChart(Session* session);
+    BalanceChart(Session* session, charts::RangeBox* period);
 
     void follow(const AccountRecord& account); // reads the history again if the balance changed, but seldom
-    const Rows& points() const { return m_points; } // of sql/console/ledger/history.sql
+    QString totalsText() const; // "in 7,000.00 · out 4,708.80 in this period"; empty until the history is read
+
+Q_SIGNALS:
+    void historyRead();
 
 private:
-    void paintEvent(QPaintEvent* event) override;
-    void paintSeries(QPainter& painter, const QRect& box, int field, const QString& title) const;
     void read();
+    void showPoints();
 
     Session* m_session;
+    charts::RangeBox* m_period;
     std::int64_t m_accountId = 0;
     std::pair<std::int64_t, std::int64_t> m_balance; // available and reserved
     int m_exponent = 0;
-    Rows m_points;
+    charts::TimeRange m_range;
+    std::optional<Rows> m_points; // of sql/console/ledger/history.sql
+    QString m_problem;
     quint64 m_request = 0;
     QDeadlineTimer m_pause;
     QTimer m_later;

@@ -17,19 +17,16 @@ QVector<Column> entryColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("EntryColumns", text); };
     QVector<Column> columns{
-        {u"time"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Time")), ColumnKind::Time, 164, false, true, false},
-        {u"entry"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Entry")), ColumnKind::Text, 108},
+        {u"time"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Time")), ColumnKind::Time, 172, false, true, false},
+        {u"entry"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Entry")), ColumnKind::Text, 160},
         {u"payment"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Record")), ColumnKind::Id, 88},
-        {u"reference"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Invoice or reference")), ColumnKind::Text, 140},
-        {u"other"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Counterparty")), ColumnKind::Text, 150},
-        {u"debit"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Debit")), ColumnKind::Money, 96},
-        {u"credit"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Credit")), ColumnKind::Money, 96},
+        {u"reference"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Invoice or reference")), ColumnKind::Text, 160},
+        {u"other"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Counterparty")), ColumnKind::Text, 200},
+        {u"debit"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Debit")), ColumnKind::Money, 108},
+        {u"credit"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Credit")), ColumnKind::Money, 108},
         {u"balance"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Balance")), ColumnKind::Money, 116, false, false, false},
     };
-    columns[1].dropOrder = 1;
-    columns[2].dropOrder = 3;
-    columns[4].dropOrder = 2;
-    columns[4].secondary = true;
+    columns[2].dropOrder = 1;
     return columns;
 }
 
@@ -63,8 +60,8 @@ RecordRow EntrySource::rowOf(const Row& row) const
     const auto amount = QVariant::fromValue(Amount{most, exponent, currency});
     QString other = u"–"_s;
     if (row.int64(9) == 1)
-        other = row.text(11).isEmpty() ? QString::number(row.int64(10))
-                                       : u"%1 %2"_s.arg(row.int64(10)).arg(row.text(11));
+        other = u"%1 %2"_s.arg(row.int64(10))
+                    .arg(nameOf({row.int64(10), row.text(11), row.text(14), row.text(15), row.text(16)}));
     else if (row.int64(9) > 1)
         other = tr("%n accounts", nullptr, static_cast<int>(row.int64(9)));
     RecordRow record;

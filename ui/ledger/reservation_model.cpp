@@ -14,25 +14,17 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-enum At : int { StateAt, AmountAt, CurrencyAt, AgeAt, InvoiceAt, PaymentAt, OutcomeAt };
+enum At : int { SinceAt, InvoiceAt, MerchantAt, ReasonAt, AmountAt };
 
 QVector<Column> reservationColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("ReservationColumns", text); };
-    QVector<Column> columns{
-        {u"state"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Status")), ColumnKind::Reservation, 112, false,
-         false, false},
-        {u"amount"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Amount")), ColumnKind::Money, 92},
-        {u"currency"_s, {}, ColumnKind::Currency, 44},
-        {u"age"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Age")), ColumnKind::Age, 104},
-        {u"invoice"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Invoice or reference")), ColumnKind::Text, 140},
-        {u"payment"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Record")), ColumnKind::Id, 88},
-        {u"outcome"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Outcome")), ColumnKind::Text, 230},
-    };
-    columns[AgeAt].dropOrder = 1;
-    columns[PaymentAt].dropOrder = 2;
-    columns[OutcomeAt].secondary = true;
-    return columns;
+    return {
+        {u"since"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Since")), ColumnKind::Time, 172},
+        {u"invoice"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Invoice or reference")), ColumnKind::Text, 160},
+        {u"merchant"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Merchant")), ColumnKind::Text, 140},
+        {u"reason"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Why it is reserved")), ColumnKind::State, 440},
+        {u"amount"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Amount")), ColumnKind::Money, 116}};
 }
 
 } // namespace
@@ -41,7 +33,7 @@ ReservationModel::ReservationModel(QObject* parent) : RecordModel(parent), m_col
 
 void ReservationModel::setAccount(const AccountRecord& record)
 {
-    const QVector<Hold> holds = record.held + record.ended;
+    const QVector<Hold>& holds = record.held;
     const bool same = holds.size() == m_holds.size() && m_currency == record.currency
                       && std::equal(holds.begin(), holds.end(), m_holds.begin(),
                                     [](const Hold& a, const Hold& b) { return a.operationId == b.operationId; });
@@ -65,13 +57,9 @@ void ReservationModel::relabel()
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole}); // new words only
 }
 
-QString ReservationModel::paymentOf(const QString& recordId) const
+QString ReservationModel::holderOf(const QString& reservationId) const
 {
-    const int row = rowOf(recordId);
-    if (row < 0)
-        return {};
-    const Hold& hold = m_holds.at(row);
-    return hold.isRefund ? QString(u"refund/"_s + hold.operationId) : hold.paymentId;
+    return m_holds.value(rowOf(reservationId)).recordId;
 }
 
 int ReservationModel::rowCount(const QModelIndex& parent) const
@@ -83,13 +71,11 @@ QVariant ReservationModel::raw(int row, int column) const
 {
     const Hold& hold = m_holds.at(row);
     switch (column) {
-    case StateAt: return QVariant::fromValue(shapeOf(hold.state));
-    case AmountAt: return QVariant::fromValue(Amount{hold.amountMinor, m_exponent, m_currency});
-    case CurrencyAt: return m_currency;
-    case AgeAt: return qint64(hold.createdUs);
+    case SinceAt: return qint64(hold.createdUs);
     case InvoiceAt: return hold.invoice;
-    case PaymentAt: return hold.paymentId;
-    case OutcomeAt: return outcomeOf(hold, now());
+    case MerchantAt: return hold.merchant;
+    case ReasonAt: return QVariant::fromValue(reasonOf(hold, now()));
+    case AmountAt: return QVariant::fromValue(Amount{hold.amountMinor, m_exponent, m_currency});
     default: return {};
     }
 }

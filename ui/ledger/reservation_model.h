@@ -1,4 +1,4 @@
-// The reservations of one account as a table: those that hold, then those that ended lately.
+// The active reservations of one account as a table, each with its reason.
 #pragma once
 
 #include "ui/ledger/account_record.h"
@@ -12,7 +12,7 @@ public:
     explicit ReservationModel(QObject* parent = nullptr);
     void setAccount(const AccountRecord& record);
     void relabel(); // after a change of language
-    QString paymentOf(const QString& recordId) const;
+    QString holderOf(const QString& reservationId) const;
 
     const QVector<Column>& columns() const override { return m_columns; }
     QString recordId(int row) const override { return m_holds.at(row).operationId; }

@@ -5,6 +5,8 @@
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/language_change.h"
 
+#include <QLineEdit>
+
 namespace tekil::ui::reports {
 
 using namespace Qt::Literals::StringLiterals;
@@ -37,6 +39,16 @@ ReportsPage::ReportsPage(Session* session)
 ReportsPage::~ReportsPage()
 {
     delete m_table; // before its model
+}
+
+void ReportsPage::showFiltered(const QString& filter)
+{
+    if (!filter.startsWith(u"statement "))
+        return;
+    m_tabs->setCurrentIndex(static_cast<int>(Report::Statement));
+    m_form->period()->choose(PeriodPicker::Preset::ThirtyDays);
+    m_form->accountField()->setText(filter.section(u' ', 1));
+    refreshNow();
 }
 
 void ReportsPage::trigger(const QString& action)

@@ -23,6 +23,7 @@ public:
     QStringList statusParts() const override;
     void focusContent() override { m_tabs->setFocus(Qt::ShortcutFocusReason); }
     void refreshNow() override;
+    void showFiltered(const QString& filter) override; // "statement 101": that account's last 30 days
     std::optional<PageJob> job() const override;
     void stopJob() override { clearPreview(); }
 

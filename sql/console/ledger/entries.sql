@@ -21,7 +21,8 @@ above as materialized (
        and (x.posted_at, x.transaction_id, x.line) > (n.posted_at, n.transaction_id, n.line))
 select e.transaction_id::text, e.line, e.posted_us,
        case when o.kind = 'chargeback' and (select c.amount_minor < 0 from console.posted_correction c where c.transaction_id = e.transaction_id)
-                   then 'dispute_won' else o.kind end,
+                   then 'dispute_won'
+            when o.kind = 'charge' and a.kind = 'customer' and e.amount_minor > 0 then 'top_up' else o.kind end,
        coalesce(o.operation_id, (select t.kind || '/' || t.movement_id from console.movement_posting t where t.transaction_id = e.transaction_id)),
        e.amount_minor, a.currency, a.exponent,
        (a.posted_minor - case a.normal_side when 'credit' then 1 else -1 end
@@ -31,7 +32,8 @@ select e.transaction_id::text, e.line, e.posted_us,
        coalesce((select p.invoice_id from console.payment p where p.operation_id = o.operation_id::uuid),
                 (select t.reference from console.movement_posting t where t.transaction_id = e.transaction_id)),
        case when o.kind = 'reversal' then (
-           select 'refund/' || r.operation_id from console.balance_reservation r where r.operation_id = e.transaction_id and r.holder = 'refund') end
+           select 'refund/' || r.operation_id from console.balance_reservation r where r.operation_id = e.transaction_id and r.holder = 'refund') end,
+       other.kind, other.purpose, other.provider
   from page e
   cross join above m
   cross join (select b.* from console.account b where b.account_id = :account_id::bigint offset 0) a
@@ -41,6 +43,7 @@ select e.transaction_id::text, e.line, e.posted_us,
               min(l.account_id) filter (where l.account_id <> e.account_id) as account_id,
               min(l.owner_name) filter (where l.account_id <> e.account_id) as owner_name
          from console.ledger_entry l where l.transaction_id = e.transaction_id) o
+  left join lateral (select x.kind, x.purpose, x.provider from console.account x where x.account_id = o.account_id offset 0) other on true
 {{order}}
 --@ where until
        and e.posted_at < timestamptz 'epoch' + interval '1 microsecond' * :until_us::bigint

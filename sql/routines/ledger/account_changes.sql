@@ -20,7 +20,7 @@ begin
          where m.merchant_id = held.collection_of
             or exists (select from tekil.merchant_account g where g.merchant_id = m.merchant_id and g.account_id = account)),
     holders (id) as (
-        select e.transaction_id from entries e where e.amount_minor < 0
+        select e.transaction_id from entries e where e.amount_minor < 0 and held.kind <> 'system'
         union select r.operation_id from tekil.active_reservation r where r.account_id = account
         union (select w.withdrawal_id from tekil.withdrawal w where w.account_id = account order by w.created_at desc limit 1000)
         union select f.id from merchants m cross join lateral (

@@ -1,5 +1,6 @@
 // The page of accounts over a real database, as a person sees and uses it; every figure against the rows.
 #include "sql_console.h"
+#include "tests/support/staged_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
@@ -22,6 +23,7 @@
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/tables/table_notice.h"
+#include "ui/widgets/theme/money_colors.h"
 
 #include <QAbstractItemModelTester>
 #include <QAbstractItemView>
@@ -203,15 +205,63 @@ private Q_SLOTS:
             "update tekil.stored_reservation set created_at = now() - interval '4 h' where amount_minor = 30");
         signIn();
         open(101);
-        QTRY_COMPARE(detail()->chart()->points().size(), 121);
-        QStringList levels;
-        for (const Row& point : detail()->chart()->points())
-            if (const QString level
-                = u"%1/%2"_s.arg(point.int64(1) - detail()->record()->availableMinor).arg(point.int64(2));
-                levels.isEmpty() || levels.back() != level)
-                levels << level;
-        QCOMPARE(levels.join(u' '), u"1030/0 830/200 1030/0 1000/30 0/30"_s);
+        const auto levels = [this] {
+            settle();
+            const QVector<charts::Line>& lines = detail()->chart()->plot().lines;
+            QStringList all;
+            for (qsizetype i = 0; i < lines.at(0).points.size(); ++i)
+                all << u"%1/%2"_s.arg(lines.at(0).points.at(i).value - detail()->record()->availableMinor)
+                           .arg(lines.at(1).points.at(i).value);
+            return all.join(u' ');
+        };
+        QCOMPARE(levels(), u"-899998970/0 1030/0 830/200 1030/0 1000/30 0/30"_s);
+        QCOMPARE(detail()->asOfSentence(), u"in 9,000,000.00 · out 10.00 in this period"_s);
+        QCOMPARE(detail()->chart()->drawnFills().size(), 2);
+        QCOMPARE(charts::seriesPen(detail()->chart()->plot().lines.at(0).style, tokensFor(detail())).color(),
+                 availableColor());
+        QCOMPARE(charts::seriesPen(detail()->chart()->plot().lines.at(1).style, tokensFor(detail())).color(),
+                 reservedColor());
+        const std::int64_t now = m_window->session()->serverNowUs() / 1'000'000;
+        Q_EMIT detail()->chart()->rangeSelected({now - 7 * 3'600, now - 5 * 3'600});
+        QCOMPARE(levels(), u"830/200 1030/0"_s);
+        QCOMPARE(detail()->asOfSentence(), u"in 0.00 · out 0.00 in this period"_s);
         QCOMPARE(detail()->entries()->raw(0, detail()->entries()->columnOf(u"reference"_s)), QVariant(u"paid"_s));
+    }
+
+    void aBusyAccountSaysWhereItsChartBegins()
+    {
+        const std::int64_t id = account("TRY", "C-1");
+        fundOften(id, 50'010, 1);
+        signIn();
+        open(id);
+        settle();
+        QVERIFY2(detail()->asOfSentence().startsWith(u"in 12,500,250.00 · out 0.00 since "_s),
+                 qPrintable(detail()->asOfSentence()));
+        const std::int64_t now = m_window->session()->serverNowUs() / 1'000'000;
+        Q_EMIT detail()->chart()->rangeSelected({now - 3 * 86'400, now - 2 * 86'400});
+        settle();
+        QVERIFY2(detail()->asOfSentence().startsWith(u"too many later entries"_s),
+                 qPrintable(detail()->asOfSentence()));
+    }
+
+    void anAccountTakesTheWholePageAndEscapeReturns()
+    {
+        seedDesk();
+        signIn();
+        m_window->resize(1366, 768);
+        QVERIFY(!detail()->isVisible());
+        page()->table()->select(u"101"_s);
+        QTest::keyClick(page()->table()->mainView(), Qt::Key_Return);
+        settled(101);
+        settle();
+        QVERIFY(!page()->table()->isVisible() && detail()->reservations()->isVisible());
+        for (const QString& column : {u"entry"_s, u"other"_s, u"reference"_s, u"balance"_s})
+            QVERIFY2(detail()->ledger()->isColumnShown(column), qPrintable(column));
+        shootScreens(*m_window, u"account"_s);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
+        QVERIFY(page()->table()->isVisible() && !detail()->isVisible());
+        m_window->goBack();
+        QCOMPARE(page()->place().record, u"101"_s);
     }
 
     void everyAccountIsListedWithItsMoneyInItsOwnDecimals()
@@ -232,10 +282,10 @@ private Q_SLOTS:
         QCOMPARE(rowOf(idOf("JPY"), u"available"_s), u"184,000"_s);
         QCOMPARE(rowOf(idOf("KWD"), u"available"_s), u"412.250"_s);
         QCOMPARE(rowOf(idOf("EUR"), u"reserved"_s), u"–"_s);
-        settled(101); // the first one opens by itself
         QTRY_VERIFY_WITH_TIMEOUT(page()->books()->headline() == u"Ledger balanced"_s, kWait);
         QVERIFY2(page()->statusParts().front().endsWith(u"accounts"_s), qPrintable(page()->statusParts().join(u'|')));
         QCOMPARE(m_console->seed().problems(), std::string());
+        open(101);
         QTRY_VERIFY_WITH_TIMEOUT(detail()->entries()->rowCount() > 8, kWait);
         detail()->ledger()->select(detail()->entries()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(detail()->legs()->isVisible(), kWait);
@@ -305,36 +355,22 @@ private Q_SLOTS:
         const std::int64_t posted = 900'000'000 - 34'900;
         QCOMPARE(detail()->record()->postedMinor, QString::number(posted));
         QCOMPARE(detail()->balance()->sentence(),
-                 u"Posted 8,999,651.00 TRY, Reserved 2,250.00 TRY, Available 8,997,401.00 TRY"_s);
+                 u"Available 8,997,401.00 TRY, Reserved 2,250.00 TRY, Posted 8,999,651.00 TRY"_s);
         QVERIFY2(detail()->headline().contains(u"customer C-20418 · TRY"_s), qPrintable(detail()->headline()));
         QVERIFY(detail()->headline().contains(u"no overdraft"_s));
-        // The oldest hold first, then what has ended, the last first.
-        QCOMPARE(detail()->reservations()->model()->rowCount(), 4);
-        QCOMPARE(hold(0, u"state"_s), u"Active"_s);
+        QCOMPARE(detail()->reservations()->model()->rowCount(), 2); // the oldest first
         QCOMPARE(hold(0, u"invoice"_s), u"45982"_s);
-        QVERIFY2(hold(0, u"outcome"_s).contains(u"awaiting outcome: payment Unknown"_s),
-                 qPrintable(hold(0, u"outcome"_s)));
-        QCOMPARE(hold(1, u"outcome"_s), u"payment Processing"_s);
-        QCOMPARE(hold(2, u"state"_s), u"Released"_s);
-        QVERIFY2(hold(2, u"outcome"_s).endsWith(u": Insufficient funds"_s), qPrintable(hold(2, u"outcome"_s)));
-        QCOMPARE(hold(3, u"state"_s), u"Finalized"_s);
-        QVERIFY(hold(3, u"outcome"_s).startsWith(u"completed "_s));
-        QVERIFY(hold(0, u"age"_s).contains(u's'));
-        QCOMPARE(detail()->check()->sentence(), u"Running balance matches the stored balance 8,999,651.00 TRY"_s);
+        QVERIFY2(hold(0, u"reason"_s).contains(QRegularExpression(u"^Unknown for \\d+ s: No response \\(bank\\)$"_s)),
+                 qPrintable(hold(0, u"reason"_s)));
+        QCOMPARE(hold(1, u"reason"_s), u"Processing at bank"_s);
+        QCOMPARE(hold(1, u"amount"_s), u"1,250.00"_s);
+        StagedSeed(m_console->database()).hold("46030");
+        m_console->seed().ringDoorbell();
+        QTRY_COMPARE_WITH_TIMEOUT(detail()->reservations()->model()->rowCount(), 3, kWait);
+        QVERIFY2(hold(2, u"reason"_s).startsWith(u"Authorized until 2"_s), qPrintable(hold(2, u"reason"_s)));
+        QCOMPARE(hold(2, u"merchant"_s), u"shop"_s);
+        QCOMPARE(detail()->check()->sentence(), u"The entries add up to the stored balance"_s);
         QVERIFY(detail()->check()->note().startsWith(u"2 entries checked "_s));
-    }
-
-    void sharesAreWholeNumbersAndNeverRoundAHoldAway()
-    {
-        QCOMPARE(BalanceBlock::heldTenths(u"1000"_s, 180), std::optional(180));
-        QCOMPARE(BalanceBlock::heldTenths(u"1000"_s, 0), std::optional(0));
-        QCOMPARE(BalanceBlock::heldTenths(u"1000"_s, 1000), std::optional(1000));
-        QCOMPARE(BalanceBlock::heldTenths(u"9007199254740993"_s, 1), std::optional(1));
-        QCOMPARE(BalanceBlock::heldTenths(u"9007199254740993"_s, kBeyondDouble - 1), std::optional(999));
-        QCOMPARE(BalanceBlock::heldTenths(QString::number(INT64_MAX), INT64_MAX / 2), std::optional(500));
-        QCOMPARE(BalanceBlock::heldTenths(u"0"_s, 0), std::nullopt);
-        QCOMPARE(BalanceBlock::heldTenths(u"-5"_s, 0), std::nullopt);
-        QCOMPARE(BalanceBlock::heldTenths(u"9223372036854775817"_s, 10), std::nullopt);
     }
 
     void eachEntryTellsTheBalanceAfterItThroughAllPagesAndBothWays()
@@ -423,7 +459,7 @@ private Q_SLOTS:
         QTest::keyClick(detail()->asOfField(), Qt::Key_Escape);
         QTRY_COMPARE_WITH_TIMEOUT(detail()->entries()->rowCount(), 30, kWait);
         QVERIFY(detail()->asOfField()->error().isEmpty());
-        QVERIFY(detail()->asOfSentence().startsWith(u"30 entries"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(detail()->asOfSentence(), u"in 4.65 · out 0.00 in this period"_s, kWait);
     }
 
     void momentsAreReadInBothWaysOfWritingThem()
@@ -458,8 +494,7 @@ private Q_SLOTS:
         QCOMPARE(entry(1, u"credit"_s), u"0.01"_s);
         QCOMPARE(entry(0, u"balance"_s), u"180,143,985,094,819.87"_s);
         QVERIFY(detail()->balance()->sentence().contains(u"Posted 180,143,985,094,819.87 TRY"_s));
-        QCOMPARE(detail()->check()->sentence(),
-                 u"Running balance matches the stored balance 180,143,985,094,819.87 TRY"_s);
+        QCOMPARE(detail()->check()->sentence(), u"The entries add up to the stored balance"_s);
         open(other);
         QCOMPARE(shownBalances(), QStringList{u"4503599627370496500"_s});
         // No digit is cut for want of room.
@@ -534,8 +569,7 @@ private Q_SLOTS:
         QCOMPARE(detail()->marks(), QString()); // few payments meet here, whatever its mode is for
         QVERIFY2(detail()->headline().endsWith(u"4 shards, no overdraft"_s), qPrintable(detail()->headline()));
         QCOMPARE(shownBalances(), balancesOf(sharded));
-        QCOMPARE(detail()->check()->sentence(),
-                 u"Running balance matches the stored balance 90,071,992,547,419.93 TRY"_s);
+        QCOMPARE(detail()->check()->sentence(), u"The entries add up to the stored balance"_s);
         open(appended);
         QVERIFY2(detail()->headline().contains(u"append-only, 700.00 TRY not yet consolidated"_s),
                  qPrintable(detail()->headline()));
@@ -558,7 +592,7 @@ private Q_SLOTS:
         open(std::stoll(m_console->sql("select account_id from tekil.account where purpose = 'collection'")));
         QCOMPARE(detail()->reservations()->model()->rowCount(), 1);
         QCOMPARE(hold(0, u"amount"_s), u"49.00"_s);
-        QCOMPARE(hold(0, u"outcome"_s), u"refund Processing"_s);
+        QCOMPARE(hold(0, u"reason"_s), u"Refund · Processing at bank"_s);
         detail()->reservations()->select(detail()->reservations()->model()->recordId(0));
         QTest::keyClick(detail()->reservations()->mainView(), Qt::Key_Return);
         const auto* inspector = recordIn(m_window);
@@ -610,6 +644,7 @@ private Q_SLOTS:
         detail()->ledger()->select(detail()->entries()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(detail()->legs()->isVisible(), kWait);
         QVERIFY(detail()->legs()->accessibleDescription().contains(u"101 •••18"_s));
+        page()->focusFilter();
         typeInto(page()->filterField(), u"C-20418"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 0, kWait);
         m_window->page(u"payments"_s)->open(payment);
@@ -625,17 +660,21 @@ private Q_SLOTS:
         checkBooks();
         signIn();
         open(101);
-        QVERIFY(detail()->check()->sentence().startsWith(u"Running balance matches"_s));
+        QVERIFY(detail()->check()->sentence().startsWith(u"The entries add up to the stored balance"_s));
         m_console->sql("update tekil.account set available_minor = available_minor + 7 where account_id = 101");
         checkBooks();
         m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(detail()->check()->sentence().contains(u"does not match the sum of entries"_s), kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->books()->headline(), u"Ledger out of balance"_s, kWait);
         shootScreens(*m_window, u"accounts-alarm"_s);
+        page()->open({});
+        QTRY_VERIFY_WITH_TIMEOUT((page()->refreshNow(), page()->books()->headline() == u"Ledger out of balance"_s),
+                                 kWait);
+        open(101);
         m_console->sql("update tekil.account set available_minor = available_minor - 7 where account_id = 101");
         checkBooks();
         m_console->seed().ringDoorbell();
-        QTRY_VERIFY_WITH_TIMEOUT(detail()->check()->sentence().startsWith(u"Running balance matches"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            detail()->check()->sentence().startsWith(u"The entries add up to the stored balance"_s), kWait);
     }
 
     // An entry may be committed later than the checkpoint thought: until all are added up anew nothing is called wrong.
@@ -666,7 +705,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(shownBalances(), balancesOf(101), kWait);
         QCOMPARE(shownBalances().size(), 3);
         QTRY_COMPARE_WITH_TIMEOUT(detail()->record()->reservedMinor, 0, kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(rowOf(101, u"reserved"_s), u"–"_s, kWait);
+        page()->open({});
+        QTRY_COMPARE_WITH_TIMEOUT(rowOf(101, u"available"_s), u"8,999,997.00"_s, kWait);
     }
 
     void ctrlKFindsAnAccountByItsNumber()
@@ -733,7 +773,7 @@ private Q_SLOTS:
         page()->model()->reload();
         QTRY_COMPARE_WITH_TIMEOUT(cell(0, u"account"_s), u"101"_s, kWait);
         // Once read, what is shown stays and the band says that it is older.
-        settled(101);
+        open(101);
         m_console->sql("revoke select on console.account from tekil_support");
         m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(detail()->entries()->status().kind == RecordStatus::Kind::Failed, kWait);
@@ -793,6 +833,7 @@ private Q_SLOTS:
         m_console->seed().payment("Processing", "777", 500);
         m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(detail()->record()->held.size(), 3, kWait);
+        page()->focusFilter();
         typeInto(page()->filterField(), u"eur"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->status().kind, RecordStatus::Kind::Ready, kWait);
         typeInto(page()->filterField(), {});
@@ -831,8 +872,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->table()->currentId(), u"101"_s, kWait);
         QCOMPARE(page()->word(), u"Hesaplar"_s);
         // Each translator that changes says so in an event of its own.
-        QTRY_VERIFY_WITH_TIMEOUT(detail()->balance()->sentence().startsWith(u"Bakiye 9.000.000,00 TRY"_s), kWait);
-        QTRY_VERIFY_WITH_TIMEOUT(hold(0, u"outcome"_s).contains(u"Belirsiz"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(detail()->balance()->sentence().endsWith(u"Bakiye 9.000.000,00 TRY"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(hold(0, u"reason"_s).contains(u"Belirsiz"_s), kWait);
     }
 };
 

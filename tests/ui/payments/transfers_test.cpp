@@ -326,8 +326,8 @@ private Q_SLOTS:
         settle();
         const auto* account = m_window->findChild<ledger::AccountDetail*>();
         QCOMPARE(columnText(account->entries(), u"entry"_s), u"transfer|returned withdrawal|withdrawal|funding"_s);
-        QCOMPARE(columnText(account->reservations()->model(), u"outcome"_s),
-                 u"withdrawal: Unknown|withdrawal: Awaiting approval|withdrawal: Returned"_s);
+        QCOMPARE(columnText(account->reservations()->model(), u"reason"_s).remove(QRegularExpression(u" for [^:]+"_s)),
+                 u"Withdrawal · Unknown: No response (bank)|Withdrawal · Awaiting approval"_s);
         account->ledger()->select(account->entries()->recordId(0));
         QTRY_COMPARE(account->paymentButton()->text(), u"Open transfer"_s);
         account->paymentButton()->click();

@@ -1,4 +1,4 @@
-// The colours of available and reserved money, which are the same on a record and on its account.
+// The colours of available and reserved money, which are the first two of the charts' series colours.
 #pragma once
 
 #include "ui/widgets/theme/theme.h"
@@ -7,12 +7,12 @@ namespace tekil::ui {
 
 inline QColor availableColor()
 {
-    return currentTheme() == Theme::Light ? QColor(0x55, 0x48, 0xB8) : QColor(0xA8, 0x9F, 0xF0);
+    return currentTheme() == Theme::Light ? QColor(0x54, 0x48, 0xC0) : QColor(0x9C, 0x9C, 0xFC);
 }
 
 inline QColor reservedColor()
 {
-    return currentTheme() == Theme::Light ? QColor(0xD9, 0x9A, 0x3D) : QColor(0xE0, 0xA8, 0x55);
+    return currentTheme() == Theme::Light ? QColor(0xCC, 0x78, 0x30) : QColor(0xD8, 0x90, 0x0C);
 }
 
 } // namespace tekil::ui
