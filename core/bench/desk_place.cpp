@@ -27,11 +27,17 @@ Result<DeskPlace> openDesk(const std::filesystem::path& directory, std::int64_t 
     const auto filters = owner->run(sql::bench::console::filters, {}, db::Mode::Reads);
     if (!filters)
         return filters.error();
+    const auto extremes = owner->run(sql::bench::console::extremes, {}, db::Mode::Writes);
+    if (!extremes)
+        return extremes.error();
     const std::string login = "bench_" + Uuid::random().text().substr(0, 8);
     const std::string password = people::makePassword();
     if (const auto added = people::addOperator(*owner, login, "support", password); !added)
         return added.error();
     DeskPlace place{*std::move(workspace), login, password, {}, estimate->int64(0, 0)};
+    place.retriedPayment = extremes->text(0, 0);
+    place.busiestAccount = extremes->int64(0, 1);
+    place.busiestEntries = extremes->int64(0, 2);
     for (int row = 0; row < found->count(); ++row)
         place.keys.emplace_back(found->text(row, 0));
     for (int row = 0; row < filters->count(); ++row)

@@ -14,6 +14,8 @@ struct DeskPlace {
     std::vector<std::string> keys; // of payments that are there
     std::int64_t payments = 0;     // how many there are, as the statistics say
     std::vector<std::string> filters = {}; // with the values of the oldest payment
+    std::string retriedPayment = {}; // its key has 10,000 retries
+    std::int64_t busiestAccount = 0, busiestEntries = 0;
 };
 
 // NotFound where there is no payment.

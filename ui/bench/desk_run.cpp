@@ -3,6 +3,8 @@
 
 #include "ui/inbox/inbox_page.h"
 #include "ui/insights/insights_page.h"
+#include "ui/ledger/accounts_page.h"
+#include "ui/ledger/balance_chart.h"
 #include "ui/metrics/metrics_page.h"
 #include "ui/pages/all_pages.h"
 #include "ui/payments/payments_page.h"
@@ -72,8 +74,8 @@ public:
     {
         const bool entered = signIn();
         m_result.times.signInStall = m_beat.takeLongest();
-        const bool done = entered && lookUp() && openRecords() && openInbox() && narrow() && turnPages() && openCharts()
-                          && openInsights();
+        const bool done = entered && lookUp() && openRecords() && openExtremes() && openInbox() && narrow()
+                          && turnPages() && openCharts() && openInsights();
         m_result.times.longestStall = m_beat.takeLongest();
         if (!done)
             m_result.problem = m_doing + u" did not come to its end"_s;
@@ -176,6 +178,44 @@ private:
             m_result.times.recordsUs << *us;
         }
         return true;
+    }
+
+    // Opens `other` in between, so that each round reads the record anew.
+    std::optional<qint64> medianOpening(const QString& pageId, const QString& id, const QString& other,
+                                        const std::function<bool()>& isShown)
+    {
+        constexpr int kRounds = 5;
+        const auto isIdle = [this] { return m_window->session()->isIdle(); };
+        m_window->showPage(pageId);
+        QVector<qint64> rounds;
+        for (int round = 0; round < kRounds; ++round) {
+            if (!time(u"opening "_s + other, [&] { m_window->page()->open(other); }, isIdle))
+                return std::nullopt;
+            const auto us = time(
+                u"opening "_s + id, [&] { m_window->page()->open(id); }, [&] { return isShown() && isIdle(); });
+            if (!us)
+                return std::nullopt;
+            rounds << *us;
+        }
+        std::ranges::sort(rounds);
+        return rounds.at(kRounds / 2);
+    }
+
+    bool openExtremes()
+    {
+        const auto key = medianOpening(u"record"_s, m_run.retriedPayment, m_records.back(), [this] {
+            return recordPanel()->record() && recordPanel()->record()->operationId == m_run.retriedPayment;
+        });
+        m_result.times.retriedKeyUs = key.value_or(0);
+        if (!key || m_run.busiestAccount.isEmpty())
+            return key.has_value();
+        const ledger::AccountDetail* detail
+            = qobject_cast<ledger::AccountsPage*>(m_window->page(u"accounts"_s))->detail();
+        const auto account = medianOpening(u"accounts"_s, m_run.busiestAccount, u"101"_s, [detail] {
+            return detail->record() && detail->entries()->rowCount() > 0 && !detail->chart()->totalsText().isEmpty();
+        });
+        m_result.times.busiestAccountUs = account.value_or(0);
+        return account.has_value();
     }
 
     bool openInbox()

@@ -13,6 +13,7 @@ struct DeskRun {
     QString conninfo, login, password;
     QStringList keys;    // of payments, to be looked up
     QStringList filters; // of the list of payments, in no person's notation
+    QString retriedPayment, busiestAccount; // the account is empty if none has been checked yet
 };
 
 struct TimedStep {
@@ -26,6 +27,8 @@ struct DeskTimes {
     QVector<qint64> lookupsUs;
     // From a link until its record is painted.
     QVector<qint64> recordsUs;
+    // From a link until everything on the page is read and painted: the median of five rounds.
+    qint64 retriedKeyUs = 0, busiestAccountUs = 0;
     // Until the inbox's rows are painted, the first time and then in each round; and until its causes are too.
     qint64 firstInboxUs = 0, firstCausesUs = 0, waitingItems = 0;
     QVector<qint64> inboxUs, wholeInboxUs;
