@@ -170,7 +170,7 @@ if(TEKIL_UI)
   tekil_tests(ui inbox tekil_test_ui PAGES inbox unknown approvals payments handover record reconciliation disputes)
   tekil_tests(ui reconciliation tekil_test_ui ZLIB::ZLIB PAGES approvals reconciliation payments disputes record)
   add_dependencies(test_ui_reconciliation tekild) # column mapping is tested with the real reader
-  tekil_tests(ui overview tekil_test_ui PAGES overview unknown approvals reconciliation payments reports record)
+  tekil_tests(ui overview tekil_test_ui PAGES overview requests unknown approvals reconciliation payments reports record)
   tekil_tests(ui ledger tekil_test_ui PAGES payments accounts customers record)
   tekil_tests(ui messages tekil_test_ui PAGES payments messages record)
   tekil_tests(ui reports tekil_test_ui)

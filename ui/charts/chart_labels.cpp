@@ -17,6 +17,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
+constexpr int kMostMarkLines = 8;
 constexpr std::int64_t kDay = 86'400;
 constexpr std::int64_t kSamplingLagSeconds = 15; // samples and rollups reach the database within this time
 
@@ -172,7 +173,8 @@ ChartLabels::Headline ChartLabels::headline() const
         return m_plot.isBySubject() ? tr("total · %1").arg(period) : period;
     };
     if (!m_crosshair && !m_plot.statePeriod.isEmpty())
-        return {textOf(m_plot.state.value), about(m_plot.statePeriod)};
+        return {textOf(m_plot.state.value),
+                m_plot.state.note.isEmpty() ? about(m_plot.statePeriod) : m_plot.state.note};
     const Line& line = m_plot.total;
     const QString name = m_plot.lines.size() > 1 && !m_plot.isBySubject() ? line.label + u" · "_s : QString();
     if (m_crosshair)
@@ -229,8 +231,8 @@ QVector<Tick> ChartLabels::shownTimeTicks() const
 
 void ChartLabels::paintGrid(QPainter& painter, const Tokens& tokens) const
 {
-    if (m_plot.range.seconds() > 0)
-        paintOutages(painter, tokens);
+    paintOutages(painter, tokens);
+    paintMarks(painter, tokens);
     if (!hasSamples())
         return;
     for (const Tick& tick : m_isTile ? QVector<Tick>() : shownTimeTicks())
@@ -259,16 +261,23 @@ void ChartLabels::paintOutages(QPainter& painter, const Tokens& tokens) const
     }
 }
 
+// Marks never cover each other: alarms get their places first, and imports last.
 void ChartLabels::paintMarks(QPainter& painter, const Tokens& tokens) const
 {
-    const bool isCrowded = m_plot.marks.size() * px(24) > m_area.width();
-    for (const Mark& mark : m_plot.marks) {
-        if (mark.kind == Mark::Kind::Outage)
-            continue;
+    QVector<Mark> marks = m_plot.marks;
+    marks.removeIf([](const Mark& mark) { return mark.kind == Mark::Kind::Outage; });
+    std::ranges::stable_sort(marks, {}, [](const Mark& mark) {
+        return std::tuple(mark.kind != Mark::Kind::Alarm, mark.kind != Mark::Kind::Restart, mark.priority);
+    });
+    QVector<qreal> taken;
+    for (const Mark& mark : std::as_const(marks)) {
         const qreal x = std::floor(xOf(mark.at)) + 0.5;
-        drawMark(painter, {x, qreal(m_area.top() - px(5))}, mark, tokens);
+        if (std::ranges::any_of(taken, [x](qreal other) { return std::abs(other - x) < px(10); }))
+            continue;
+        taken << x;
+        drawMark(painter, {x, qreal(m_area.top() - px(6))}, mark, tokens);
         painter.setPen(QPen(tokens.lineStrong, 1, Qt::DotLine));
-        if (!isCrowded)
+        if (mark.kind != Mark::Kind::Import && taken.size() <= kMostMarkLines)
             painter.drawLine(QLineF(x, m_area.top() + 1, x, m_area.bottom()));
     }
 }
@@ -280,7 +289,6 @@ void ChartLabels::paint(QPainter& painter, const Tokens& tokens, qsizetype hover
         return;
     if (m_plot.hasHeadline)
         paintHeadline(painter, tokens);
-    paintMarks(painter, tokens);
     paintLegend(painter, tokens, hoveredEntry);
     paintTimeAxis(painter, tokens);
     if (!hasSamples()) {

@@ -14,7 +14,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 // The columns of sql/console/metrics/marks.sql.
-enum Field : int { Name, At, EndedAt, Times, Subject, AlarmKind, Priority, Peak, Threshold, Cause };
+enum Field : int { Name, At, EndedAt, Times, Subject, AlarmKind, Priority, Peak, Threshold, Cause, BeganUs };
 
 struct Text {
     Q_DECLARE_TR_FUNCTIONS(ChartMarks)
@@ -36,7 +36,7 @@ QString alarmText(const Mark& mark, const Row& row)
     alarm.subject = mark.subject;
     alarm.priority = mark.priority;
     alarm.thousandths = row.int64(Peak);
-    alarm.sinceUs = mark.at * 1'000'000;
+    alarm.sinceUs = row.int64(BeganUs);
     alarm.threshold = row.int64Or(Threshold, 0);
     alarm.cause = mark.cause;
     return liveAlarmTitle(alarm, mark.endedAt.value_or(mark.at) * 1'000'000);

@@ -53,6 +53,7 @@ struct Sample {
 struct MetricState {
     std::optional<std::int64_t> value, threshold; // thousandths
     int alarmPriority = 0; // 0: no active alarm
+    QString note = {}; // stands beside the value, in place of its period
 };
 
 // Refused requests per second, in thousandths, of the buckets that had any.

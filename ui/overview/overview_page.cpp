@@ -1,14 +1,10 @@
 #include "ui/overview/overview_page.h"
 
-#include "sql_console.h"
 #include "ui/charts/payments_filter.h"
-#include "ui/db/list_query.h"
 #include "ui/lists/record_pane.h"
-#include "ui/records/payments/payment_filter.h"
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
-#include <QCoreApplication>
 #include <QScrollArea>
 
 namespace tekil::ui::overview {
@@ -17,59 +13,32 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr std::int64_t kChargedEveryUs = 10'000'000;
-
-struct Text {
-    Q_DECLARE_TR_FUNCTIONS(Overview)
-};
-
-StatusRow rowOf(const ProviderHealth& provider)
-{
-    if (provider.health == u"responding")
-        return {provider.name, Text::tr("responding · %1").arg(formatter().duration(provider.usualMs * 1'000))};
-    if (provider.health == u"idle")
-        return {provider.name, Text::tr("no calls yet")};
-    if (provider.health == u"disabled")
-        return {provider.name, Text::tr("disabled", "a provider")};
-    return {provider.name,
-            provider.health == u"unauthorized"   ? Text::tr("rejects authentication")
-            : provider.health == u"rate_limited" ? Text::tr("limiting requests")
-                                                 : Text::tr("not responding"),
-            Shape::Warning};
-}
-
-StatusRow rowOf(const EngineRow& engine, std::int64_t nowUs)
-{
-    const bool isLive = engine.state == EngineState::Running || engine.state == EngineState::Draining;
-    return {u"%1 · %2 · %3"_s.arg(engine.program, engine.host).arg(engine.pid),
-            engineWord(engine.state) + (isLive ? QString() : u' ' + engineAge(engine, nowUs)),
-            engine.state == EngineState::Silent ? std::optional(Shape::Warning) : std::nullopt};
-}
+constexpr std::int64_t kSideEveryUs = 10'000'000;
 
 } // namespace
 
 OverviewPage::OverviewPage(Session* session, QWidget* parent)
     : PolledPage(session, parent), m_flowTitle(new Label({}, Face::Body, QFont::Bold)),
-      m_flowScope(new Label({}, Face::Second, QFont::Normal, Ink::Second))
+      m_flowScope(new Label({}, Face::Second, QFont::Normal, Ink::Third))
 {
     head()->addWidget(m_range);
-    head()->addWidget(m_payments);
     auto* content = new QWidget;
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addLayout(buildCharts(), 1);
-    column->addLayout(buildMiddle(), 3);
-    column->addWidget(m_books);
+    column->addWidget(m_headline);
+    column->addLayout(buildCharts(), 2);
+    auto* lower = new QHBoxLayout;
+    lower->addWidget(buildFlow(), 4);
+    lower->addWidget(buildSide(), 1);
+    column->addLayout(lower, 5);
     QScrollArea* area = RecordPane::scrolled(content);
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
     body()->addWidget(m_jobs);
     body()->addWidget(area, 1);
     connect(m_range, &charts::RangeBox::chosen, this, &OverviewPage::refreshNow);
-    connect(m_payments, &Button::clicked, this, [this, session] {
-        Q_EMIT listWanted(u"payments"_s,
-                          charts::paymentsFilter(charts::latest(m_range->seconds(), session->serverNowUs())));
-    });
+    connect(m_headline, &Headline::flowWanted, this, &OverviewPage::openFlow);
+    connect(m_headline, &Headline::ledgerWanted, this, [this] { Q_EMIT listWanted(u"accounts"_s, {}); });
     connect(m_jobs, &DemoJobs::pageWanted, this, [this](const QString& page) { Q_EMIT listWanted(page, {}); });
     connect(m_flow, &FlowDiagram::activated, this, &OverviewPage::openNode);
 }
@@ -86,7 +55,8 @@ QLayout* OverviewPage::buildCharts()
                 u"metrics"_s,
                 u"%1 all %2 %3 %4 expanded"_s.arg(metric).arg(m_range->seconds()).arg(zoom.from).arg(zoom.until));
         };
-        connect(chart, &charts::MetricChart::activated, this, [expand] { expand({}); });
+        connect(chart, &charts::MetricChart::activated, this,
+                [this, expand] { expand(m_range->endsNow() ? charts::TimeRange() : m_range->range()); });
         connect(chart, &charts::MetricChart::rangeSelected, this, expand);
         connect(chart, &charts::MetricChart::paymentsWanted, this,
                 [this](const QString& filter) { Q_EMIT listWanted(u"payments"_s, filter); });
@@ -95,112 +65,150 @@ QLayout* OverviewPage::buildCharts()
     return row;
 }
 
-QLayout* OverviewPage::buildMiddle()
+QWidget* OverviewPage::buildFlow()
 {
-    auto* flowHead = new QHBoxLayout;
-    flowHead->setSpacing(px(12));
-    flowHead->setContentsMargins(px(4), 0, 0, 0);
-    flowHead->addWidget(m_flowTitle);
+    auto* title = new QHBoxLayout;
+    title->setSpacing(px(6));
+    title->setContentsMargins(px(3), 0, 0, 0);
+    title->addWidget(m_flowTitle);
     m_flowScope->setElided(true);
-    flowHead->addWidget(m_flowScope, 1);
-    auto* flow = new QVBoxLayout;
-    flow->setContentsMargins(px(12), px(8), px(12), 0);
-    flow->addLayout(flowHead);
-    flow->addWidget(m_flow, 1);
-    auto* lists = new QVBoxLayout;
-    for (const auto& [list, page] :
-         {std::pair(m_today, u"insights"_s), {m_providers, u"engines"_s}, {m_engines, u"engines"_s}}) {
-        lists->addWidget(list);
-        connect(list, &StatusList::clicked, this, [this, id = page] { Q_EMIT listWanted(id, {}); });
-    }
-    auto* middle = new QHBoxLayout;
-    middle->addLayout(flow, 3);
-    middle->addLayout(lists, 1);
-    return middle;
+    title->addWidget(m_flowScope, 1);
+    auto* panel = new QWidget;
+    auto* column = new QVBoxLayout(panel);
+    column->setContentsMargins(px(13), px(9), px(13), px(8));
+    column->setSpacing(px(6));
+    column->addLayout(title);
+    column->addWidget(m_flow, 1);
+    return panel;
 }
 
-void OverviewPage::openNode(const QString& node)
+QWidget* OverviewPage::buildSide()
 {
-    const std::int64_t now = session()->serverNowUs() / 1'000'000;
-    const std::optional<Shape> status = statusFromName(node);
-    Q_EMIT listWanted(u"payments"_s,
-                      status ? payments::statusFilter(*status)
-                             : charts::periodTerm(node == u"New" ? u"created"_s : u"retried"_s, {now - 60, now}));
+    auto* panel = new QWidget;
+    panel->setMinimumWidth(px(180));
+    panel->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    auto* column = new QVBoxLayout(panel);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_providers);
+    column->addWidget(m_events, 1);
+    m_events->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_events->setMinimumHeight(px(120));
+    for (const SideList* list : {m_providers, m_events})
+        connect(list, &SideList::opened, this, [this](const Target& target) {
+            if (target.record.isEmpty())
+                Q_EMIT listWanted(target.page, target.filter);
+            else
+                Q_EMIT recordWanted(target.page, target.record);
+        });
+    return panel;
+}
+
+void OverviewPage::openFlow(const QString& flow)
+{
+    const charts::TimeRange counted{m_reading->countedFrom, m_reading->countedUntil};
+    Q_EMIT listWanted(u"requests"_s, u"flow:%1 %2"_s.arg(flow, charts::periodTerm(u"created"_s, counted)));
+}
+
+void OverviewPage::openNode(FlowNode node)
+{
+    switch (node) {
+    case FlowNode::Requests: return openFlow(u"requests"_s);
+    case FlowNode::Replayed: return openFlow(u"replay"_s);
+    case FlowNode::InProgress: return openFlow(u"in_progress"_s);
+    case FlowNode::InvoicePaid: return openFlow(u"invoice_paid"_s);
+    case FlowNode::Mismatch: return openFlow(u"mismatch"_s);
+    case FlowNode::Completed: return openFlow(u"completed"_s);
+    case FlowNode::Failed: return openFlow(u"failed"_s);
+    case FlowNode::Processing: Q_EMIT listWanted(u"requests"_s, u"flow:processing"_s); return;
+    case FlowNode::Held: Q_EMIT listWanted(u"requests"_s, u"flow:held"_s); return;
+    case FlowNode::Unknown: Q_EMIT listWanted(u"unknown"_s, {}); return;
+    }
 }
 
 void OverviewPage::refreshNow()
 {
-    m_history.reset();
-    m_chargedAtUs = 0;
+    m_reader.reset();
+    m_sideAtUs = 0;
     PolledPage::refreshNow();
+}
+
+// It starts with a whole minute, as the rollup does.
+charts::TimeRange OverviewPage::period() const
+{
+    const charts::TimeRange range = m_range->range();
+    return {range.from / 60 * 60, m_range->endsNow() ? session()->serverNowUs() / 1'000'000 + 1 : range.until};
+}
+
+// The counts may take 1% of a database core. One slow read, such as the first, does not delay the next.
+std::int64_t OverviewPage::pauseUs() const
+{
+    constexpr std::int64_t kTickUs = 1'000'000, kLongestUs = 15'000'000;
+    const std::int64_t pause = m_reading ? 100 * std::min(m_reading->costUs, m_previousCostUs) : 0;
+    return pause < kTickUs ? 0 : std::min(pause, kLongestUs);
 }
 
 PolledPage::Read OverviewPage::nextRead()
 {
     const std::int64_t now = session()->serverNowUs();
-    QVector<Query> queries = readingQueries();
-    const qsizetype own = queries.size();
-    const bool readsCharged = now - m_chargedAtUs >= kChargedEveryUs;
-    if (readsCharged)
-        queries << kept({statement(sql::console::overview::today)});
-    queries << m_history.queries(m_range->range(), charts::Breakdown::None);
-    return {queries, [this, own, readsCharged, now](const QVector<Rows>& rows) {
-                m_reading = readingOf(rows.first(own));
-                if (readsCharged) {
-                    m_charged = rows.at(own);
-                    m_chargedAtUs = now;
+    const charts::TimeRange asked = period();
+    const QVector<Query> counts = readingQueries(asked.from, asked.until);
+    const QVector<Query> side = now - m_sideAtUs >= kSideEveryUs ? sideQueries(asked) : QVector<Query>();
+    return {counts + side + m_reader.queries(m_range->range(), charts::Breakdown::None),
+            [this, asked, now, own = counts.size(), sides = side.size(),
+             endsNow = m_range->endsNow()](const QVector<Rows>& rows) {
+                m_previousCostUs = m_reading ? m_reading->costUs : 0;
+                m_reading = readingOf(rows.first(own), readAtUs());
+                m_period = asked;
+                if (sides > 0) {
+                    m_side = sideFactsOf(rows.mid(own, sides));
+                    m_sideAtUs = now;
                 }
-                charts::MetricHistory history = m_history.take(rows.mid(own + (readsCharged ? 1 : 0)));
-                // The last sample is up to two seconds older than the diagram's count.
-                history.states[u"unknown_count"_s].value = m_reading->payments(PaymentState::Unknown) * 1'000;
-                for (charts::MetricChart* chart : std::as_const(m_charts))
-                    chart->setHistory(history);
+                m_history = m_reader.take(rows.mid(own + sides));
+                m_history.endsNow = endsNow;
             }};
 }
 
 void OverviewPage::present()
 {
     m_jobs->present();
-    m_payments->setText(tr("Show payments"));
-    m_payments->setAccessibleName(tr("Show payments of the whole range"));
-    m_flowTitle->setText(tr("Live payments"));
-    m_flowScope->setText(tr("last minute; thicker lines carry more payments"));
+    m_flowTitle->setText(tr("Idempotency state machine"));
+    m_flowScope->setText(tr("bands count this period; Processing, holds and Unknown show what is there now"));
     if (!m_reading)
         return;
-    m_books->setReading(*m_reading, m_reading->serverNowUs);
-    m_flow->setFace(flowFaceOf(*m_reading, m_reading->serverNowUs));
-    showLists();
+    m_headline->setReading(*m_reading);
+    showCharts();
+    m_flow->setFace(flowFaceOf(*m_reading));
+    m_providers->setRows(tr("Providers"), tr("success · p95"), providerRows(*m_reading, m_side), tr("None yet"));
+    m_events->setRows(tr("What happened"), {}, eventRows(m_history, m_side, m_reading->serverNowUs),
+                      tr("Nothing in this period"));
 }
 
-void OverviewPage::showLists()
+// The Unknown tile shows the count of the diagram and the badge. Its last sample is older, and has no withdrawals.
+void OverviewPage::showCharts()
 {
-    QVector<StatusRow> charged, providers, engines;
-    for (const Row& row : std::as_const(m_charged))
-        charged << StatusRow{
-            row.int64(2) == 1 ? tr("1 payment") : tr("%1 payments").arg(formatter().count(row.int64(2))),
-            row.isNull(3) ? row.text(0) : formatter().money(row.int64(3), static_cast<int>(row.int64(1)), row.text(0))};
-    for (const ProviderHealth& provider : std::as_const(m_reading->providers))
-        providers << rowOf(provider);
-    for (const EngineRow& engine : std::as_const(m_reading->engines))
-        if (engine.state != EngineState::Stopped || engines.isEmpty()) // the stopped ones come last
-            engines << rowOf(engine, m_reading->serverNowUs);
-    std::ranges::stable_partition(engines, [](const StatusRow& row) { return row.shape.has_value(); });
-    m_today->setRows(tr("Charged today"), charged, tr("Nothing yet"));
-    m_providers->setRows(tr("Providers"), providers, tr("Nothing yet"));
-    m_engines->setRows(tr("Engines"), engines, tr("None in the last 24 hours"));
+    charts::MetricState& unknown = m_history.states[u"unknown_count"_s];
+    unknown.value = m_reading->openNow(u"unknown"_s) * 1'000;
+    const QStringList sums = openSums(*m_reading, u"unknown"_s);
+    unknown.note = sums.size() > 1 ? tr("%1 +%2 more", "currencies").arg(sums.front()).arg(sums.size() - 1)
+                                   : sums.value(0);
+    for (charts::MetricChart* chart : std::as_const(m_charts))
+        chart->setHistory(m_history);
+}
+
+QString OverviewPage::subtitle() const
+{
+    if (!m_reading)
+        return tr("loading");
+    const charts::TimeRange counted{m_reading->countedFrom, m_reading->countedUntil};
+    return counted == m_period ? QString() : tr("counted so far: %1").arg(charts::rangeText(counted));
 }
 
 QStringList OverviewPage::statusParts() const
 {
     if (!m_reading)
         return {};
-    std::int64_t all = 0;
-    for (const StateCount& one : m_reading->counts)
-        all += one.payments;
-    for (const std::int64_t payments : m_reading->stages)
-        all += payments;
-    return {tr("%1 payments").arg(formatter().count(all)),
-            tr("%n engines running", nullptr, static_cast<int>(m_reading->running))};
+    return {tr("Period: %1").arg(charts::rangeText({m_reading->countedFrom, m_reading->countedUntil}))};
 }
 
 } // namespace tekil::ui::overview

@@ -12,6 +12,7 @@
 #include "ui/ledger/accounts_page.h"
 #include "ui/messages/messages_page.h"
 #include "ui/metrics/metrics_page.h"
+#include "ui/overview/flow_page.h"
 #include "ui/overview/overview_page.h"
 #include "ui/payments/payments_page.h"
 #include "ui/reconciliation/reconciliation_page.h"
@@ -32,6 +33,7 @@ QVector<MakePage> allPages()
             inbox::inboxMaker(true),
             pageMaker<actions::ApprovalsPage>(),
             pageMaker<record::RecordPage>(),
+            pageMaker<overview::FlowPage>(),
             pageMaker<payments::PaymentsPage>(),
             transactions::listMaker(ListKind::Refund),
             transactions::listMaker(ListKind::Transfer),

@@ -3,6 +3,7 @@
 #include "ui/widgets/text/format.h"
 
 #include <QFile>
+#include <QHash>
 
 #include <algorithm>
 
@@ -38,7 +39,8 @@ QString headingOf(const QString& markdown)
 
 QString helpMarkdown(const QString& page)
 {
-    QFile file(u":/help/%1.%2.md"_s.arg(page == u"withdrawals" ? u"transfers"_s : page,
+    static const QHash<QString, QString> shared{{u"withdrawals"_s, u"transfers"_s}, {u"requests"_s, u"overview"_s}};
+    QFile file(u":/help/%1.%2.md"_s.arg(shared.value(page, page),
                                         formatter().language() == Language::Turkish ? u"tr"_s : u"en"_s));
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }

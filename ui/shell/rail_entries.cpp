@@ -69,7 +69,7 @@ QVector<RailEntry> railEntries(const QVector<DeskPage*>& pages, const QString& r
         entries << entry;
     }
     for (DeskPage* page : std::as_const(rest))
-        if (page->id() != u"record")
+        if (page->id() != u"record" && page->id() != u"requests")
             entries << entryOf({page});
     std::ranges::stable_partition(entries, [](const RailEntry& entry) { return !entry.item.isUnderMore; });
     return entries;

@@ -11,7 +11,7 @@ struct RailEntry {
     QVector<DeskPage*> pages; // several are tabs
 };
 
-// The role's own entries, then those under "More". The page "record" has none.
+// The role's own entries, then those under "More". The pages "record" and "requests" have none.
 QVector<RailEntry> railEntries(const QVector<DeskPage*>& pages, const QString& role);
 bool sharesRailEntry(const QString& pageId);
 QString firstPageOf(const QString& role);

@@ -1,7 +1,7 @@
--- needs: insights/add_insights insights/reset_insights
+-- needs: insights/add_insights insights/reset_insights flow/roll_up_flow
 -- One step of the Insights rollups, of about `batch` rows each: new payments, late changes, and the backfill from the newest
 -- payment to the oldest. Returns whether more is waiting. One engine works at a time, and the others return at once.
--- It must be the first write of its transaction.
+-- It must be the first write of its transaction. The Overview's rollup shares its lock and its horizon.
 create or replace function tekil.roll_up_insights(batch int) returns boolean
     language plpgsql security definer
     set search_path = pg_catalog
@@ -56,6 +56,9 @@ begin
     update tekil.insight_progress
        set counted_from = s.counted_from, counted_until = s.counted_until, payments = s.payments, horizon = s.horizon,
            next_horizon = s.next_horizon, next_xid = s.next_xid;
+    if tekil.roll_up_flow(s.horizon, batch) then
+        return true;
+    end if;
     return coalesce(isfinite(s.counted_from) or s.counted_until < s.horizon or cardinality(changes) >= batch, false);
 end
 $$;

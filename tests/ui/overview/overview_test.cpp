@@ -6,8 +6,6 @@
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
 #include "ui/overview/overview_page.h"
-#include "ui/payments/payments_page.h"
-#include "ui/records/overview/books_line.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/standing_bands.h"
@@ -37,9 +35,10 @@ class OverviewTest : public ConsoleTest {
         QTRY_VERIFY_WITH_TIMEOUT(page()->reading(), kWait);
     }
     OverviewPage* page() const { return static_cast<OverviewPage*>(m_window->page(u"overview"_s)); }
-    FlowNodeFace node(const QString& status) const { return page()->flow()->face().nodes.value(status); }
-    QString unknownCount() const { return node(u"Unknown"_s).count; }
-    QString rate(const QString& from, const QString& to) const { return page()->flow()->rateText({from, to}); }
+    FlowNodeFace node(FlowNode which) const { return page()->flow()->face().nodes.value(which); }
+    QString unknownCount() const { return node(FlowNode::Unknown).count; }
+    QString ledgerState() const { return page()->headline()->ledgerCheck()->text(); }
+    QString ledgerDetail() const { return page()->headline()->ledgerCheck()->accessibleDescription(); }
     // `count` events of one kind, each for `times` requests, in the order of their age.
     void keyEvents(const std::string& kind, int count, int times, const std::string& age)
     {
@@ -73,82 +72,43 @@ private Q_SLOTS:
         signIn();
         QCOMPARE(m_window->page(), page()); // it is where a person lands
         QCOMPARE(unknownCount(), u"2"_s);
-        QCOMPARE(node(u"Unknown"_s).held, QStringList{u"44,033.40 TRY"_s});
-        QVERIFY(node(u"Unknown"_s).asks);
-        QVERIFY(node(u"Unknown"_s).more.startsWith(u"oldest "_s));
-        QCOMPARE(node(u"Processing"_s).held, QStringList{u"21,480.10 TRY"_s});
-        QCOMPARE(node(u"Processing"_s).count, u"1"_s);
-        QCOMPARE(node(u"Completed"_s).held, QStringList{u"6 in total"_s});
-        QCOMPARE(node(u"Failed"_s).held, QStringList{u"1 in total"_s});
-        QCOMPARE(page()->reading()->oldestUnknown->operationId,
-                 QString::fromStdString(m_console->sql(
-                     "select operation_id from tekil.payment where status = 'Unknown' order by created_at limit 1")));
-        QCOMPARE(page()->books()->headline(), u"Ledger balanced"_s);
-        QVERIFY2(page()->books()->detail().contains(u"accounts, 14 entries"_s), qPrintable(page()->books()->detail()));
-        QVERIFY(page()->engines()->lines().front().startsWith(u"tekild · host · 1 running"_s));
-        QVERIFY(page()->statusParts().contains(u"10 payments"_s));
+        QCOMPARE(node(FlowNode::Unknown).sums, QStringList{u"44,033.40 TRY at risk"_s});
+        QVERIFY(node(FlowNode::Unknown).asks);
+        QVERIFY(node(FlowNode::Unknown).notes.value(0).startsWith(u"oldest "_s));
+        QCOMPARE(node(FlowNode::Processing).sums, QStringList{u"21,480.10 TRY in flight"_s});
+        QCOMPARE(node(FlowNode::Processing).count, u"1"_s);
+        QCOMPARE(node(FlowNode::Completed).notes.value(0), u"6 in this period"_s);
+        QCOMPARE(node(FlowNode::Failed).notes.value(0), u"1 in this period"_s);
+        QCOMPARE(page()->headline()->figure(u"operations"_s)->accessibleName(), u"10 operations"_s);
+        QCOMPARE(ledgerState(), u"Ledger balanced"_s);
+        QVERIFY2(ledgerDetail().contains(u"accounts, 14 entries"_s), qPrintable(ledgerDetail()));
         QCOMPARE(m_console->seed().problems(), std::string());
         shootScreens(*m_window, u"overview-full"_s);
     }
 
-    void everyTransitionIsDrawnAndNoStateIsUnconnected()
+    void everyTransitionIsDrawn()
     {
         signIn();
-        const QVector<FlowDiagram::Arrow> arrows = page()->flow()->arrows();
+        const QVector<FlowBand> bands = page()->flow()->places().bands;
+        const auto names = [](const FlowBand& band) {
+            return flowNodeName(band.edge.first) + flowNodeName(band.edge.second);
+        };
         for (const PaymentTransition& row : kPaymentTransitions)
-            QCOMPARE(std::ranges::count(arrows, FlowPath(statusName(shapeOf(row.from)), statusName(shapeOf(row.to))),
-                                        &FlowDiagram::Arrow::path),
-                     1);
-        for (const auto* state : page()->flow()->findChildren<QAbstractButton*>())
-            QVERIFY2(std::ranges::any_of(arrows,
-                                         [state](const FlowDiagram::Arrow& arrow) {
-                                             return (state->objectName() == u"New" ? arrow.path.first
-                                                                                   : arrow.path.second)
-                                                    == state->objectName();
-                                         }),
-                     qPrintable(state->objectName()));
-        QVERIFY(FlowDiagram::widthOf(0) < FlowDiagram::widthOf(600));
-        QVERIFY(FlowDiagram::widthOf(600) < FlowDiagram::widthOf(60'000));
-        QCOMPARE(FlowDiagram::widthOf(9'000'000), static_cast<qreal>(px(8)));
+            QCOMPARE(std::ranges::count(bands, wordOf(shapeOf(row.from)) + wordOf(shapeOf(row.to)), names), 1);
     }
 
     void nothingYetReadsAsNothingAndNotAsAnError()
     {
         signIn();
         QCOMPARE(unknownCount(), u"0"_s);
-        QVERIFY(!node(u"Unknown"_s).asks);
-        QCOMPARE(node(u"Unknown"_s).held, QStringList{u"nothing open"_s});
-        QCOMPARE(rate(u"New"_s, u"Processing"_s), u"0/min"_s);
-        QCOMPARE(page()->today()->lines(), QStringList{u"Nothing yet"_s});
-        QCOMPARE(page()->books()->state(), BooksState::Never);
+        QVERIFY(!node(FlowNode::Unknown).asks);
+        QCOMPARE(page()->headline()->figure(u"double_charge"_s)->accessibleName(), u"0 double charges found"_s);
+        QCOMPARE(ledgerState(), u"Ledger not checked"_s);
         QVERIFY(!page()->failure()->isVisible());
         shootScreens(*m_window, u"overview-empty"_s);
     }
 
-    void everyPathShowsItsLastMinute()
-    {
-        signIn();
-        keyEvents("replay", 1, 50, "interval '70 s'");
-        keyEvents("replay", 2, 3, "interval '2 s'");
-        keyEvents("duplicate", 1, 4, "interval '2 s'");
-        keyEvents("mismatch", 2, 1, "interval '2 s'");
-        keyEvents("takeover", 1, 1, "interval '2 s'");
-        keyEvents("webhook", 150, 1, "interval '2 s'");
-        m_console->sql(
-            "insert into tekil.payment_flow select date_trunc('second', now()) - age * interval '1 second', " + kEngine
-            + ", 'stage', source, target, 'TRY', n, n from (values (2, 'New', 'Processing', 1200), (70, 'New', "
-              "'Processing', 9),"
-              " (2, 'Processing', 'Authorized', 7), (2, 'Unknown', 'Authorized', 1)) f (age, source, target, n)");
-        QTRY_COMPARE(rate(u"New"_s, u"Processing"_s), u"1,200/min"_s);
-        QCOMPARE(rate(u"New"_s, u"replay"_s), u"6/min"_s);
-        QCOMPARE(rate(u"New"_s, u"duplicate"_s), u"4/min"_s);
-        QCOMPARE(rate(u"New"_s, u"mismatch"_s), u"2/min"_s);
-        QCOMPARE(rate(u"Processing"_s, u"takeover"_s), u"1/min"_s);
-        QCOMPARE(rate(u"Processing"_s, u"Authorized"_s), u"7/min"_s);
-        QCOMPARE(page()->flow()->otherPaths(), u"Unknown → Authorized 1/min"_s);
-    }
-
-    void aStormOfRetriesIsEstimated()
+    void keyFlowEstimatesAStormOfRetries()
     {
         keyEvents("duplicate", 10'100, 1, "n * interval '3 ms'"); // 20,000 a minute
         const std::string estimate = m_console->sql(
@@ -156,17 +116,7 @@ private Q_SLOTS:
         QCOMPARE(estimate, "t");
     }
 
-    void unknownPaymentsHaveOneCount()
-    {
-        m_console->seed().payment("Unknown", "1");
-        m_console->sql("select tekil.sample_gauges(now())");
-        m_console->seed().payment("Unknown", "2");
-        signIn();
-        QCOMPARE(unknownCount(), u"2"_s);
-        QCOMPARE(page()->headlineCharts().at(2)->labels().headline().value, u"2"_s);
-    }
-
-    void todayIsTheLedgersDay()
+    void chargedTodayFollowsTheLedgersDay()
     {
         // Its day began more than five hours ago, and lasts for hours more.
         m_console->sql(
@@ -180,8 +130,7 @@ private Q_SLOTS:
             " || jsonb_build_object('width', w, 'bucket', (midnight::bigint + second) / w * w, 'merchant_id', 1,"
             " 'provider_id', 1, 'currency', 'TRY', 'payments', n, 'completed', n, 'volume_minor', n * 1050)) r"
             " where w = 900 or midnight::bigint % w = 0");
-        signIn();
-        QCOMPARE(page()->today()->lines(), QStringList{u"2 payments 21.00 TRY"_s});
+        QCOMPARE(m_console->sql("select payments || ' ' || amount_minor from console.charged_today()"), "2 2100");
     }
 
     void aProviderInTroubleComesFirst()
@@ -192,11 +141,51 @@ private Q_SLOTS:
             "'http://127.0.0.1:1', true, true);"
             "insert into tekil.provider_state select i.instance_id, v.provider_id, 'closed', 0, 120, now(), now()"
             " from tekil.engine_instance i, tekil.provider v where v.name = 'bank'");
+        seedSome();
+        m_console->settlement().file("day.csv", {{"sale", "", "BNK-4", 57'600}}, true);
+        m_console->sql(
+            "update tekil.settlement_file set covers_from = '2026-03-03 12:00Z', covers_to = '2026-03-04 12:00Z';"
+            "insert into tekil.metric_sample (step_seconds, scope, at, subject_id, latency) select 10, 'provider',"
+            " date_trunc('minute', now()), 1, array(select (b >= 100)::int from unnest(tekil.latency_bounds()) b) || "
+            "1");
         signIn();
-        QCOMPARE(page()->providers()->lines().front(), u"bank responding · 120 ms"_s);
-        QVERIFY(page()->providers()->lines().contains(u"acquirer no calls yet"_s));
+        const QString p95 = QString::fromStdString(
+            m_console->sql("select round(tekil.latency_percentile(latency, 95)) from tekil.metric_sample"));
+        QCOMPARE(page()->providers()->lines().front(),
+                 u"bank, 85% · "_s + p95 + u" ms, 2 Unknown · files cover to 4 Mar"_s);
+        QVERIFY(page()->providers()->lines().contains(u"acquirer, –, no files yet"_s));
         m_console->sql("update tekil.provider_state set breaker = 'open'");
-        QTRY_COMPARE(page()->providers()->lines().front(), u"bank not responding"_s);
+        QTRY_VERIFY(page()->providers()->lines().front().endsWith(u"not responding · 2 Unknown"_s));
+    }
+
+    void whatHappenedListsStoredEventsAndOpensThem()
+    {
+        PaymentSeed& seed = m_console->seed();
+        seed.payment("Unknown", "1");
+        seed.finish(seed.payment("Unknown", "2"), "captured");
+        m_console->sql(
+            "update tekil.engine_instance set started_at = now() - interval '30 min';"
+            "insert into tekil.alarm (kind, subject, priority, began_at, raised_at, cleared_at, value, peak, cause)"
+            " select 'provider', 'bank', 2, s - interval '7 min', s - interval '7 min', s, 1, 1, 'unreachable'"
+            " from date_trunc('second', now() - interval '1 s') s;"
+            "insert into tekil.metric_sample (step_seconds, scope, at, subject_id, peak_accepted) select 60, 'all',"
+            " date_trunc('minute', now()) - n * interval '1 min', 0, case n when 20 then 44 else 2 end"
+            " from generate_series(1, 50) n;"
+            "update tekil.payment set created_at = created_at - interval '1 min'");
+        const std::string request = seed.request("operations2", "reverse_payment", seed.payment("Completed", "3"),
+                                                 70'500);
+        seed.approve("finance1", request);
+        signIn();
+        QStringList lines;
+        for (const QString& line : page()->events()->lines())
+            lines << line.section(u", "_s, 1); // without the time
+        QCOMPARE(lines, (QStringList{u"finance1 approved, Refund · 705.00 TRY"_s,
+                                     u"bank responds again, 1 of 2 Unknown resolved"_s,
+                                     u"bank outage, lasted 7 min 00 s · not responding"_s,
+                                     u"Peak of 44 a second, the highest in this period"_s, u"Engine started, host"_s}));
+        QTest::keyClick(page()->events()->findChild<QAbstractButton*>(), Qt::Key_Return);
+        QCOMPARE(m_window->page()->id(), u"approvals"_s);
+        QTRY_COMPARE(m_window->page()->place().record, QString::fromStdString(request));
     }
 
     void theDemoPointsToTheThreeJobsUntilItIsDismissed()
@@ -227,14 +216,12 @@ private Q_SLOTS:
         m_console->sql("update tekil.account set available_minor = available_minor + 7 where account_id = 101");
         checkBooks();
         signIn();
-        QCOMPARE(page()->books()->state(), BooksState::Wrong);
-        QCOMPARE(page()->books()->headline(), u"Ledger out of balance"_s);
-        QVERIFY2(page()->books()->detail().startsWith(u"Account 101: balance "_s),
-                 qPrintable(page()->books()->detail()));
+        QCOMPARE(ledgerState(), u"Ledger out of balance"_s);
+        QVERIFY2(ledgerDetail().startsWith(u"Account 101: balance "_s), qPrintable(ledgerDetail()));
         shootScreens(*m_window, u"overview-alarm"_s);
         m_console->sql("update tekil.account set available_minor = available_minor - 7 where account_id = 101");
         checkBooks();
-        QTRY_COMPARE_WITH_TIMEOUT(page()->books()->state(), BooksState::Balance, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(ledgerState(), u"Ledger balanced"_s, kWait);
     }
 
     void booksThatNobodyChecksAreNotCalledBalanced()
@@ -242,9 +229,9 @@ private Q_SLOTS:
         checkBooks();
         m_console->sql("update tekil.books_check set ended_at = ended_at - interval '12 minutes'");
         signIn();
-        QCOMPARE(page()->books()->state(), BooksState::Stale);
-        QVERIFY(page()->books()->detail().contains(u"12 min"_s));
-        QVERIFY(page()->books()->detail().contains(u"no engine is checking"_s));
+        QCOMPARE(ledgerState(), u"Ledger check overdue"_s);
+        QVERIFY(ledgerDetail().contains(u"12 min"_s));
+        QVERIFY(ledgerDetail().contains(u"no engine is checking"_s));
     }
 
     void aLongCheckIsShownAsRunning()
@@ -254,27 +241,8 @@ private Q_SLOTS:
                        "select tekil.open_account('TRY', 'A payer', 'customer') from generate_series(1, 400)");
         checkBooks(); // only the first step
         signIn();
-        QCOMPARE(page()->books()->state(), BooksState::Stale);
-        QVERIFY2(page()->books()->detail().endsWith(u"the next check is running"_s),
-                 qPrintable(page()->books()->detail()));
-    }
-
-    void eachStateOpensTheListThatItCounts()
-    {
-        seedSome();
-        signIn();
-        auto* list = static_cast<payments::PaymentsPage*>(m_window->page(u"payments"_s));
-        QTest::mouseClick(page()->flow()->node(u"Unknown"_s), Qt::LeftButton);
-        QCOMPARE(m_window->page(), list);
-        QCOMPARE(list->filterField()->text(), u"state:unknown"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(list->model()->rowCount(), 2, kWait);
-        QTest::keyClick(m_window, Qt::Key_1, Qt::ControlModifier);
-        QCOMPARE(m_window->page(), page());
-        QTest::keyClick(page()->flow()->node(u"Completed"_s), Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(list->model()->rowCount(), 6, kWait);
-        QTest::keyClick(m_window, Qt::Key_1, Qt::ControlModifier);
-        QTest::mouseClick(page()->flow()->node(u"replay"_s), Qt::LeftButton);
-        QVERIFY(list->filter().startsWith(u"retried:"_s));
+        QCOMPARE(ledgerState(), u"Ledger check overdue"_s);
+        QVERIFY2(ledgerDetail().endsWith(u"the next check is running"_s), qPrintable(ledgerDetail()));
     }
 
     void whatChangesIsShownWithoutAsking()
@@ -285,7 +253,6 @@ private Q_SLOTS:
         m_console->seed().payment("Unknown", "2");
         m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(unknownCount(), u"2"_s, kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->reading()->payments(PaymentState::Unknown), 2, kWait);
     }
 
     void supportReadsAllOfIt()
@@ -294,7 +261,7 @@ private Q_SLOTS:
         checkBooks();
         signIn(u"support1"_s);
         QCOMPARE(unknownCount(), u"2"_s);
-        QCOMPARE(page()->books()->state(), BooksState::Balance);
+        QCOMPARE(ledgerState(), u"Ledger balanced"_s);
         QVERIFY(!page()->failure()->isVisible());
     }
 
@@ -398,7 +365,7 @@ private Q_SLOTS:
         QVERIFY(!connectionBand()->actButton()->isVisible()); // nothing is offered that would act
         QVERIFY(!isCurrent(page()));
         std::optional<Answer> answer;
-        m_window->session()->ask(Lane::Read, readingQueries(), this, [&](const Answer& got) { answer = got; });
+        m_window->session()->ask(Lane::Read, readingQueries(0, 60), this, [&](const Answer& got) { answer = got; });
         QTRY_VERIFY_WITH_TIMEOUT(answer, kWait);
         QVERIFY(answer->failed());
         QCOMPARE(answer->error->code, ErrorCode::SchemaMismatch);

@@ -251,16 +251,10 @@ private Q_SLOTS:
     void openMoneyNamesItsCurrencies()
     {
         overview::Reading reading;
-        for (const auto& [currency, payments] : {std::pair(u"EUR"_s, 1), {u"TRY"_s, 5}}) {
-            overview::StateCount count{};
-            count.state = PaymentState::Unknown;
-            count.currency = currency;
-            count.exponent = 2;
-            count.payments = payments;
-            count.heldMinor = 100;
-            reading.counts << count;
-        }
-        QCOMPARE(overview::heldSums(reading, PaymentState::Unknown), (QStringList{u"1.00 TRY"_s, u"1.00 EUR"_s}));
+        reading.open = {{u"unknown"_s, u"bank"_s, 3, {100, 2, u"EUR"_s}},
+                        {u"unknown"_s, u"bank"_s, 2, {100, 2, u"TRY"_s}},
+                        {u"unknown"_s, u"cards"_s, 2, {50, 2, u"TRY"_s}}};
+        QCOMPARE(overview::openSums(reading, u"unknown"_s), (QStringList{u"1.50 TRY"_s, u"1.00 EUR"_s}));
     }
 
     void qtsOwnButtonsHideTheirMnemonic()

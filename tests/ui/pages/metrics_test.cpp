@@ -332,7 +332,9 @@ private Q_SLOTS:
         QTest::keyClick(chart(), Qt::Key_P);
         QCOMPARE(paymentsFilter(), charts::paymentsFilter({m_start + 20, m_start + 22}));
         m_window->showPage(u"overview"_s);
-        static_cast<overview::OverviewPage*>(m_window->page())->paymentsButton()->click();
+        MetricChart* tile = static_cast<overview::OverviewPage*>(m_window->page())->headlineCharts().front();
+        QTRY_COMPARE_WITH_TIMEOUT(tile->plot().range.seconds(), 3'600, kWait);
+        QTest::keyClick(tile, Qt::Key_P);
         QCOMPARE(m_window->page()->id(), u"payments"_s);
         QVERIFY(paymentsFilter().startsWith(u"created:"_s));
     }

@@ -327,7 +327,7 @@ private Q_SLOTS:
         QVector<DeskPage*> pages;
         for (const RailEntry& entry : railEntries(m_window->pages(), u"finance"_s))
             pages << entry.pages;
-        QCOMPARE(pages.size(), m_window->pages().size() - 1); // all but the record
+        QCOMPARE(pages.size(), m_window->pages().size() - 2); // all but the record and the requests
         for (qsizetype step = 1; step <= pages.size(); ++step) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_PageDown, Qt::ControlModifier);
             QCOMPARE(m_window->page(), pages.at(step % pages.size()));

@@ -10,50 +10,19 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-EngineState engineStateOf(const QString& name)
+void readFlow(const Rows& paths, const Rows& open, Reading& reading)
 {
-    if (name == u"running"_s)
-        return EngineState::Running;
-    if (name == u"draining"_s)
-        return EngineState::Draining;
-    return name == u"silent"_s ? EngineState::Silent : EngineState::Stopped;
-}
-
-void readCounts(const Rows& rows, Reading& reading)
-{
-    for (const Row& row : rows)
-        if (const auto state = paymentStateFromName(row.text(0).toStdString()))
-            reading.counts.append(
-                {*state, row.text(1), static_cast<int>(row.int64(2)), row.int64(3), row.int64Or(4, 0)});
-        else
-            reading.stages[row.text(0)] += row.int64(3);
-}
-
-void readNow(const Rows& rows, Reading& reading)
-{
-    const Row& row = rows.front();
-    if (!row.isNull(0))
-        reading.oldestProcessing = OpenPayment{row.text(0), row.int64(1)};
-    if (!row.isNull(2))
-        reading.oldestUnknown = OpenPayment{row.text(2), row.int64(3)};
-    reading.recovering = row.int64(4);
-    reading.running = row.int64(5);
-    reading.draining = row.int64(6);
-    reading.lastBeatUs = row.int64Or(7, 0);
-    reading.serverNowUs = row.int64(8);
-}
-
-void readFlow(const Rows& rows, Reading& reading)
-{
-    for (const Row& row : rows)
-        reading.flow.insert({row.text(0), row.text(1)}, {row.int64(2), row.boolean(3)});
-}
-
-void readEngines(const Rows& rows, Reading& reading)
-{
-    for (const Row& row : rows)
-        reading.engines.append({row.text(0), row.text(1), row.text(2), row.text(3), row.int64(4),
-                                engineStateOf(row.text(5)), row.int64(6), row.int64(7), row.text(9), row.text(10)});
+    for (const Row& row : paths)
+        reading.paths.append({row.text(0), row.text(1), row.int64(2)});
+    reading.countedFrom = paths.front().int64(3);
+    reading.countedUntil = paths.front().int64(4);
+    for (const Row& row : open)
+        reading.open.append({row.text(0),
+                             row.text(1),
+                             row.int64(4),
+                             {row.int64Or(5, 0), static_cast<int>(row.int64Or(3, 0)), row.text(2)},
+                             row.int64Or(6, 0)});
+    reading.costUs = paths.back().int64(5) + (open.isEmpty() ? 0 : open.back().int64(7));
 }
 
 void readBooks(const Rows& rows, Reading& reading)
@@ -75,12 +44,42 @@ void readProblems(const Rows& rows, Reading& reading)
 
 } // namespace
 
-std::int64_t Reading::payments(PaymentState state) const
+std::int64_t Reading::requests(const QString& pathNames, const QString& provider) const
+{
+    const QStringList names = pathNames.split(u' ');
+    std::int64_t sum = 0;
+    for (const PathCount& one : paths)
+        if (names.contains(one.path) && (provider.isEmpty() || one.provider == provider))
+            sum += one.requests;
+    return sum;
+}
+
+std::int64_t Reading::operations() const
+{
+    return requests(u"processing held unknown"_s) + completed() + failed();
+}
+
+std::int64_t Reading::duplicates() const
+{
+    return requests(u"replay in_progress invoice_paid mismatch"_s);
+}
+
+std::int64_t Reading::completed(const QString& provider) const
+{
+    return requests(u"completed held_completed unknown_completed"_s, provider);
+}
+
+std::int64_t Reading::failed(const QString& provider) const
+{
+    return requests(u"failed held_failed unknown_failed"_s, provider);
+}
+
+std::int64_t Reading::openNow(const QString& node, const QString& provider) const
 {
     std::int64_t sum = 0;
-    for (const StateCount& one : counts)
-        if (one.state == state)
-            sum += one.payments;
+    for (const OpenCount& one : open)
+        if (one.node == node && (provider.isEmpty() || one.provider == provider))
+            sum += one.operations;
     return sum;
 }
 
@@ -99,28 +98,21 @@ Reading booksOf(const QVector<Rows>& rows, std::int64_t serverNowUs)
     return reading;
 }
 
-QVector<Query> readingQueries()
+QVector<Query> readingQueries(std::int64_t from, std::int64_t until)
 {
     namespace sql = tekil::sql::console::overview;
-    QVector<Query> queries;
-    for (const tekil::sql::Statement& one :
-         {sql::counts, sql::now, sql::flow, sql::engines, sql::books, sql::problems, sql::providers})
-        queries << statement(one);
-    return kept(queries);
+    return booksQueries()
+           + kept({statement(sql::flow, {{u":since"_s, qint64(from)}, {u":until"_s, qint64(until)}}),
+                   statement(sql::open), statement(sql::providers)});
 }
 
-Reading readingOf(const QVector<Rows>& rows)
+Reading readingOf(const QVector<Rows>& rows, std::int64_t serverNowUs)
 {
-    TEKIL_CHECK(rows.size() == 7 && rows.at(1).size() == 1);
-    Reading reading;
-    readCounts(rows.at(0), reading);
-    readNow(rows.at(1), reading);
-    readFlow(rows.at(2), reading);
-    readEngines(rows.at(3), reading);
-    readBooks(rows.at(4), reading);
-    readProblems(rows.at(5), reading);
-    for (const Row& row : rows.at(6))
-        reading.providers.append({row.text(0), row.text(1), row.int64Or(2, 0)});
+    TEKIL_CHECK(rows.size() == 5 && !rows.at(2).isEmpty());
+    Reading reading = booksOf(rows.first(2), serverNowUs);
+    readFlow(rows.at(2), rows.at(3), reading);
+    for (const Row& row : rows.at(4))
+        reading.providers.append({row.text(0), row.text(1)});
     return reading;
 }
 

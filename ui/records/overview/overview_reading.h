@@ -1,9 +1,8 @@
-// One reading of what is on now, of one snapshot. Money is minor units; instants are microseconds since 1970 UTC.
+// The Overview's counts, from one snapshot. Money is minor units; instants are microseconds since 1970 UTC.
 #pragma once
 
-#include "core/base/payment_state.h"
 #include "ui/db/worker.h"
-#include "ui/widgets/diagrams/flow_diagram.h"
+#include "ui/widgets/tables/record_model.h"
 
 #include <QHash>
 #include <QStringList>
@@ -12,32 +11,22 @@
 
 namespace tekil::ui::overview {
 
-struct StateCount {
-    PaymentState state = PaymentState::Processing;
-    QString currency;
-    int exponent = 0;
-    std::int64_t payments = 0;
-    std::int64_t heldMinor = 0; // of open states
+// The requests on one path of tekil.flow_item, of one provider or of none.
+struct PathCount {
+    QString path, provider;
+    std::int64_t requests = 0;
 };
 
-struct OpenPayment {
-    QString operationId;
-    std::int64_t createdUs = 0;
+// A row of console.open_flow.
+struct OpenCount {
+    QString node, provider;
+    std::int64_t operations = 0;
+    Amount sum;
+    std::int64_t oldestUs = 0; // of Unknown ones
 };
 
 struct ProviderHealth {
     QString name, health; // as in console.provider_health
-    std::int64_t usualMs = 0;
-};
-
-enum class EngineState : std::uint8_t { Running, Draining, Silent, Stopped };
-
-struct EngineRow {
-    QString id, program, version, host;
-    std::int64_t pid = 0;
-    EngineState state = EngineState::Stopped;
-    std::int64_t startedUs = 0, heartbeatUs = 0;
-    QString roles, http;
 };
 
 // One side of the books against the other; text, since a sum may be larger than 64 bits.
@@ -60,19 +49,22 @@ struct BooksProblem {
 };
 
 struct Reading {
-    QVector<StateCount> counts;
-    QHash<QString, std::int64_t> stages; // payments by the name of a status that is none of the four states
-    std::optional<OpenPayment> oldestProcessing, oldestUnknown;
-    std::int64_t recovering = 0, running = 0, draining = 0;
-    std::int64_t lastBeatUs = 0; // of any engine; 0: none was ever started
+    std::int64_t countedFrom = 0, countedUntil = 0; // Unix seconds; it can be less than the period that was asked for
+    QVector<PathCount> paths;
+    QVector<OpenCount> open;
+    std::int64_t costUs = 0; // the database's time for those two
     std::int64_t serverNowUs = 0;
-    QMap<FlowPath, FlowRate> flow; // the last whole minute
     QVector<ProviderHealth> providers;
-    QVector<EngineRow> engines;
     std::optional<BooksCheck> books; // nothing: never checked, or not for a day
     QVector<BooksProblem> problems;
 
-    std::int64_t payments(PaymentState state) const;
+    // The paths are separated by spaces. Without a provider, of all.
+    std::int64_t requests(const QString& pathNames, const QString& provider = {}) const;
+    std::int64_t operations() const;
+    std::int64_t duplicates() const;
+    std::int64_t completed(const QString& provider = {}) const;
+    std::int64_t failed(const QString& provider = {}) const;
+    std::int64_t openNow(const QString& node, const QString& provider = {}) const;
 };
 
 // Of the check of the books alone, for pages that show nothing else of a reading.
@@ -80,7 +72,7 @@ QVector<Query> booksQueries();
 Reading booksOf(const QVector<Rows>& rows, std::int64_t serverNowUs);
 
 // The queries of one reading, and what their answers mean.
-QVector<Query> readingQueries();
-Reading readingOf(const QVector<Rows>& rows);
+QVector<Query> readingQueries(std::int64_t from, std::int64_t until); // the period, in Unix seconds
+Reading readingOf(const QVector<Rows>& rows, std::int64_t serverNowUs);
 
 } // namespace tekil::ui::overview

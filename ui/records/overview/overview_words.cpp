@@ -6,6 +6,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <limits>
 
 namespace tekil::ui::overview {
 
@@ -24,6 +25,63 @@ std::int64_t since(std::int64_t thenUs, std::int64_t nowUs)
     return std::max<std::int64_t>(0, nowUs - thenUs);
 }
 
+// A single sum has room for a word about it.
+QStringList explained(const QStringList& sums, const QString& words)
+{
+    return sums.size() == 1 ? QStringList{words.arg(sums.front())} : sums;
+}
+
+QMap<FlowEdge, std::int64_t> edgesOf(const Reading& reading)
+{
+    using enum FlowNode;
+    return {{{Requests, Processing}, reading.operations()},
+            {{Requests, Replayed}, reading.requests(u"replay"_s)},
+            {{Requests, InProgress}, reading.requests(u"in_progress"_s)},
+            {{Requests, InvoicePaid}, reading.requests(u"invoice_paid"_s)},
+            {{Requests, Mismatch}, reading.requests(u"mismatch"_s)},
+            {{Processing, Held}, reading.requests(u"held held_completed held_failed"_s)},
+            {{Held, Completed}, reading.requests(u"held_completed"_s)},
+            {{Held, Failed}, reading.requests(u"held_failed"_s)},
+            {{Processing, Completed}, reading.requests(u"completed"_s)},
+            {{Processing, Unknown}, reading.requests(u"unknown unknown_completed unknown_failed"_s)},
+            {{Unknown, Completed}, reading.requests(u"unknown_completed"_s)},
+            {{Unknown, Failed}, reading.requests(u"unknown_failed"_s)},
+            {{Processing, Failed}, reading.requests(u"failed"_s)}};
+}
+
+FlowNodeFace processingFace(const Reading& reading)
+{
+    const std::int64_t open = reading.openNow(u"processing"_s), takeovers = reading.requests(u"takeover"_s);
+    FlowNodeFace face{formatter().count(open),
+                      explained(openSums(reading, u"processing"_s), OverviewWords::tr("%1 in flight"))};
+    if (open == 0)
+        face.notes << OverviewWords::tr("nothing in flight");
+    if (takeovers > 0)
+        face.notes << (takeovers == 1 ? OverviewWords::tr("1 lease taken over")
+                                      : OverviewWords::tr("%1 leases taken over").arg(formatter().count(takeovers)));
+    return face;
+}
+
+FlowNodeFace unknownFace(const Reading& reading, std::int64_t entered)
+{
+    const std::int64_t open = reading.openNow(u"unknown"_s), pending = reading.openNow(u"pending"_s);
+    FlowNodeFace face{.count = formatter().count(open),
+                      .sums = explained(openSums(reading, u"unknown"_s), OverviewWords::tr("%1 at risk")),
+                      .isIdle = open + pending + entered == 0,
+                      .asks = open > 0};
+    std::int64_t oldestUs = reading.serverNowUs;
+    for (const OpenCount& one : reading.open)
+        if (one.node == u"unknown")
+            oldestUs = std::min(oldestUs, one.oldestUs);
+    if (open > 0)
+        face.notes << OverviewWords::tr("oldest %1").arg(formatter().age(since(oldestUs, reading.serverNowUs)));
+    if (pending > 0)
+        face.notes << OverviewWords::tr("+%1 pending at providers").arg(formatter().count(pending));
+    if (open + pending == 0 && entered > 0)
+        face.notes << OverviewWords::tr("all resolved");
+    return face;
+}
+
 } // namespace
 
 Rate rateOf(std::int64_t payments, std::int64_t seconds)
@@ -37,37 +95,49 @@ Rate rateOf(std::int64_t payments, std::int64_t seconds)
             OverviewWords::tr("/min", "a minute")};
 }
 
-QStringList heldSums(const Reading& reading, PaymentState state)
+QStringList openSums(const Reading& reading, const QString& node)
 {
-    QVector<StateCount> counts = reading.counts;
-    std::ranges::stable_sort(counts, std::greater(), &StateCount::payments);
+    QVector<OpenCount> currencies;
+    for (const OpenCount& one : reading.open) {
+        if (one.node != node)
+            continue;
+        const auto same = std::ranges::find(currencies, one.sum.currency,
+                                            [](const OpenCount& c) { return c.sum.currency; });
+        if (same == currencies.end()) {
+            currencies << one;
+            continue;
+        }
+        same->operations += one.operations;
+        same->sum.minor += std::min(one.sum.minor, std::numeric_limits<std::int64_t>::max() - same->sum.minor);
+    }
+    std::ranges::stable_sort(currencies, std::greater(), &OpenCount::operations);
     QStringList sums;
-    for (const StateCount& one : std::as_const(counts))
-        if (one.state == state && one.payments > 0)
-            sums << formatter().money(one.heldMinor, one.exponent, one.currency);
+    for (const OpenCount& one : std::as_const(currencies))
+        sums << formatter().money(one.sum.minor, one.sum.exponent, one.sum.currency);
     return sums;
 }
 
-FlowFace flowFaceOf(const Reading& reading, std::int64_t nowUs)
+FlowFace flowFaceOf(const Reading& reading)
 {
-    FlowFace face{{}, reading.flow};
-    for (const PaymentState state : kPaymentStates) {
-        FlowNodeFace& node = face.nodes[statusName(shapeOf(state))];
-        const std::int64_t payments = reading.payments(state);
-        if (isEnd(state)) {
-            node.held = {OverviewWords::tr("%1 in total").arg(formatter().count(payments))};
-            node.more = state == PaymentState::Completed ? OverviewWords::tr("posted to the ledger")
-                                                         : OverviewWords::tr("nothing posted");
-            continue;
-        }
-        node.count = formatter().count(payments);
-        node.held = payments > 0 ? heldSums(reading, state) : QStringList{OverviewWords::tr("nothing open")};
-        node.asks = state == PaymentState::Unknown && payments > 0;
-        if (const auto& oldest = state == PaymentState::Unknown ? reading.oldestUnknown : reading.oldestProcessing)
-            node.more = OverviewWords::tr("oldest %1").arg(formatter().age(since(oldest->createdUs, nowUs)));
+    using enum FlowNode;
+    FlowFace face{{}, edgesOf(reading)};
+    const auto inPeriod = [](std::int64_t count) {
+        return OverviewWords::tr("%1 in this period").arg(formatter().count(count));
+    };
+    face.nodes[Requests].notes = {formatter().count(reading.operations() + reading.duplicates()),
+                                  OverviewWords::tr("in this period")};
+    for (const FlowNode node : kDuplicateNodes) {
+        const std::int64_t requests = face.counts.value({Requests, node});
+        face.nodes[node] = {.count = formatter().count(requests), .isIdle = requests == 0};
     }
-    for (const Shape status : {Shape::AwaitingCustomer, Shape::Authorized, Shape::Canceled})
-        face.nodes[statusName(status)].count = formatter().count(reading.stages.value(statusName(status)));
+    face.nodes[Processing] = processingFace(reading);
+    const std::int64_t held = reading.openNow(u"held"_s);
+    face.nodes[Held] = {.count = formatter().count(held), .isIdle = held + face.counts.value({Processing, Held}) == 0};
+    face.nodes[Unknown] = unknownFace(reading, face.counts.value({Processing, Unknown}));
+    face.nodes[Completed].notes = {inPeriod(reading.completed()), OverviewWords::tr("posted to the ledger")};
+    face.nodes[Failed] = reading.failed() == 0
+                             ? FlowNodeFace{.count = formatter().count(0), .isIdle = true}
+                             : FlowNodeFace{.notes = {inPeriod(reading.failed()), OverviewWords::tr("nothing posted")}};
     return face;
 }
 
@@ -127,25 +197,6 @@ QString totalText(const QString& minor, int exponent)
     // Beyond 64 bits the digits stand as they are, with the currency's decimals parted off.
     return fits ? formatter().amount(value, exponent)
                 : minor.left(minor.size() - exponent) + (exponent > 0 ? u"."_s : QString()) + minor.right(exponent);
-}
-
-QString engineWord(EngineState state)
-{
-    switch (state) {
-    case EngineState::Running: return OverviewWords::tr("running");
-    case EngineState::Draining: return OverviewWords::tr("draining");
-    case EngineState::Silent: return OverviewWords::tr("no heartbeat");
-    case EngineState::Stopped: return OverviewWords::tr("stopped");
-    }
-    return {};
-}
-
-QString engineAge(const EngineRow& engine, std::int64_t nowUs)
-{
-    const QString age = formatter().age(since(engine.heartbeatUs, nowUs));
-    return engine.state == EngineState::Running || engine.state == EngineState::Draining
-               ? OverviewWords::tr("%1 ago").arg(age)
-               : OverviewWords::tr("for %1").arg(age);
 }
 
 } // namespace tekil::ui::overview

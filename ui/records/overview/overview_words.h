@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/records/overview/overview_reading.h"
+#include "ui/widgets/diagrams/flow_layout.h"
 
 namespace tekil::ui::overview {
 
@@ -13,10 +14,10 @@ struct Rate {
 };
 Rate rateOf(std::int64_t payments, std::int64_t seconds);
 
-// The money of a state: one sum per currency, the currency with the most payments first.
-QStringList heldSums(const Reading& reading, PaymentState state);
+// The money that a box holds now: one sum per currency, the currency with the most operations first.
+QStringList openSums(const Reading& reading, const QString& node);
 
-FlowFace flowFaceOf(const Reading& reading, std::int64_t nowUs);
+FlowFace flowFaceOf(const Reading& reading);
 
 enum class BooksState : std::uint8_t { Never, Balance, Wrong, Stale };
 BooksState booksStateOf(const Reading& reading, std::int64_t nowUs);
@@ -25,8 +26,5 @@ QString booksDetail(const Reading& reading, std::int64_t nowUs);
 QString problemText(const BooksProblem& problem);
 // Minor units of any length with the currency's decimals.
 QString totalText(const QString& minor, int exponent);
-
-QString engineWord(EngineState state);
-QString engineAge(const EngineRow& engine, std::int64_t nowUs);
 
 } // namespace tekil::ui::overview

@@ -239,6 +239,8 @@ private:
 
     void bareWord()
     {
+        if (!m_terms.takesWords)
+            return fail(FilterProblem::Kind::NotAField, m_term, nearest(lowered(m_term), m_terms.fields), 0);
         if (isUuid(m_term))
             return add(u"operation"_s, {{u":operation_id"_s, m_term}});
         add(u"word"_s, {{u":word_prefix"_s, likeEscaped(m_term) + u'%'}, {u":word"_s, m_term}});

@@ -47,6 +47,7 @@ struct FilterTerms {
     QStringList fields;
     QVector<std::pair<QString, QString>> statuses = {}; // each one's name and its translation
     QVector<FilterControl> choices = {}; // of the fields that allow only certain values
+    bool takesWords = true; // terms without a field
 };
 
 class PaymentFilter {
