@@ -218,7 +218,8 @@ private Q_SLOTS:
         QVERIFY(act->isVisible());
         QTest::mouseClick(act, Qt::LeftButton);
         QCOMPARE(m_window->page()->id(), u"customers"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(static_cast<ListPage*>(m_window->page())->model()->rowCount(), 2, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(static_cast<ListPage*>(m_window->page())->model()->rowCount(), 4,
+                                  kWait); // two invoices, each with its request
     }
 
     void theCustomerIsToldWhatIsProvedInBothLanguages()
