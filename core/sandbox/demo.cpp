@@ -7,7 +7,10 @@
 #include "core/sandbox/staged_traffic.h"
 #include "core/sandbox/traffic.h"
 #include "core/sandbox/webhook_receiver.h"
+#include "sql_demo.h"
 #include "sql_queries.h"
+
+#include <spdlog/spdlog.h>
 
 #include <array>
 
@@ -18,11 +21,13 @@ namespace {
 using namespace std::chrono_literals;
 
 // A bank as it is on a bad day: mostly quick, sometimes slow, now and then a decline or no answer at all.
-// Both banks execute every refund, so that a visitor's first approval does not fail by chance.
+// Both banks execute every refund, so that a visitor's first approval does not fail by chance. Nor does a payment of
+// 10, which Try a payment sends.
 constexpr const char* kBankScript = R"({
   "seed": 20260305,
   "rules": [
     { "when": { "kind": "refund" }, "do": "delay", "ms": 350 },
+    { "when": { "amount": "10" }, "do": "delay", "ms": 350 },
     { "when": { "everyNth": 19 }, "do": "decline", "declineCode": "do_not_honor", "ms": 120 },
     { "when": { "everyNth": 47 }, "do": "drop", "how": "fin", "ms": 300 },
     { "when": { "everyNth": 61 }, "do": "delay", "ms": 4200 },
@@ -58,6 +63,29 @@ constexpr const char* kLostResponseRule = R"({ "when": { "kind": "charge", "time
 // A settlement period ends this long ago, so that its payments are no longer in flight.
 constexpr std::int64_t kSettlementLagUs = 5'000'000;
 
+// After an outage the files come sooner, so that its Unknown payments are resolved while the visitor watches.
+constexpr std::chrono::milliseconds kShortSettlementPeriod = 40s, kAfterOutage = 5min;
+
+constexpr std::chrono::days kHoldLifetime{30}; // the history's oldest hold must not have expired when it is seeded
+
+constexpr std::uintmax_t kLeastFreeBytes = 250'000'000;
+
+// Files come and go while it is read, so errors are passed over.
+std::uintmax_t sizeOf(const std::filesystem::path& directory)
+{
+    std::uintmax_t bytes = 0;
+    std::error_code failed;
+    for (std::filesystem::directory_iterator entry(directory, failed), end; !failed && entry != end;
+         entry.increment(failed)) {
+        std::error_code gone;
+        if (entry->is_directory(gone) && !entry->is_symlink(gone))
+            bytes += sizeOf(entry->path());
+        else if (const std::uintmax_t size = entry->file_size(gone); !gone)
+            bytes += size;
+    }
+    return bytes;
+}
+
 std::string withFirstRule(std::string script, std::string_view rule)
 {
     return script.insert(script.find('[') + 1, rule);
@@ -69,11 +97,11 @@ struct Demo::Impl {
     explicit Impl(DemoOptions given)
         : options(std::move(given)), scenarios({.name = "demo scenarios"}, [this] { return playScenarios(); }),
           reversal({.name = "demo reversal", .period = 3s}, [this] { return requestReversal(); }),
-          settlement({.name = "demo settlement", .period = options.settlementPeriod},
+          settlement({.name = "demo settlement", .period = std::min(options.settlementPeriod, kShortSettlementPeriod)},
                      [this] { return deliverFiles(); }),
           salaries({.name = "demo salaries", .period = 15s}, [this] { return refillAccounts(); }),
-          stages({.name = "demo stages", .period = 55s, .startsAtOnce = true},
-                 [this] { return stagedTraffic->playRound(); })
+          stages({.name = "demo stages", .period = 55s, .startsAtOnce = true}, [this] { return playStages(); }),
+          disk({.name = "demo disk", .period = 60s}, [this] { return checkDisk(); })
     {
     }
 
@@ -84,6 +112,12 @@ struct Demo::Impl {
     Result<void> requestReversal();
     Result<void> deliverFiles();
     Result<void> refillAccounts();
+    Result<void> playStages();
+    Result<void> checkDisk();
+    std::array<jobs::PeriodicTask*, 6> tasks()
+    {
+        return {&scenarios, &reversal, &settlement, &salaries, &stages, &disk};
+    }
     std::atomic<std::chrono::nanoseconds>& endOf(DemoScenario scenario)
     {
         return ends.at(static_cast<std::size_t>(scenario));
@@ -101,13 +135,17 @@ struct Demo::Impl {
     std::vector<SettlementFeed> feeds;
     std::optional<std::string> requesterDsn; // until a reversal waits for approval
     std::array<std::atomic<std::chrono::nanoseconds>, 4> ends{};
+    std::optional<std::int64_t> metricsUntilUs; // of a history that this start has seeded
+    std::chrono::milliseconds sinceFiles{};
     bool inOutage = false;
-    jobs::PeriodicTask scenarios, reversal, settlement, salaries, stages;
+    std::atomic<bool> isAtDiskLimit = false;
+    jobs::PeriodicTask scenarios, reversal, settlement, salaries, stages, disk;
 };
 
 Result<void> Demo::Impl::seed()
 {
     const std::int64_t beganUs = wallClockUs();
+    options.onProgress({});
     auto seeded = seedDemo(*owner, options.directory, {{kModernBank, bank.get()}, {kOldBank, oldBank.get()}});
     if (!seeded)
         return seeded.error();
@@ -116,12 +154,20 @@ Result<void> Demo::Impl::seed()
     if (!receiver)
         return receiver.error();
     webhooks = *std::move(receiver);
-    return options.withHistory ? seedHistory(options.ownerDsn, options.directory, world, beganUs) : Result<void>();
+    if (!options.withHistory)
+        return {};
+    const auto filled = seedHistory({options.ownerDsn, options.directory, beganUs, options.onProgress}, world);
+    if (!filled)
+        return filled.error();
+    metricsUntilUs = *filled;
+    return {};
 }
 
 Result<void> Demo::Impl::startBank(std::unique_ptr<Bank>& slot, const char* script, const char* books)
 {
-    auto started = Bank::start(loop, {.listen = "127.0.0.1:0", .script = script, .books = options.directory / books});
+    auto started = Bank::start(
+        loop,
+        {.listen = "127.0.0.1:0", .script = script, .books = options.directory / books, .holdLifetime = kHoldLifetime});
     if (!started)
         return started.error();
     slot = *std::move(started);
@@ -189,8 +235,12 @@ Result<void> Demo::Impl::requestReversal()
 
 Result<void> Demo::Impl::deliverFiles()
 {
-    if (bootTime() < endOf(DemoScenario::ProviderOutage).load())
+    const std::chrono::nanoseconds now = bootTime(), outageEnd = endOf(DemoScenario::ProviderOutage).load();
+    sinceFiles += kShortSettlementPeriod;
+    const bool isDue = sinceFiles >= options.settlementPeriod || (outageEnd > 0s && now < outageEnd + kAfterOutage);
+    if (!isDue || isAtDiskLimit || now < outageEnd)
         return {};
+    sinceFiles = {};
     for (SettlementFeed& feed : feeds)
         if (auto delivered = feed.deliver(wallClockUs() - kSettlementLagUs); !delivered)
             return delivered;
@@ -203,6 +253,26 @@ Result<void> Demo::Impl::refillAccounts()
         if (auto connected = owner->reconnect(); !connected)
             return connected;
     return paySalaries(*owner, world.customers);
+}
+
+Result<void> Demo::Impl::playStages()
+{
+    if (!isAtDiskLimit)
+        stagedTraffic->playRound();
+    return {};
+}
+
+// The ledger is append-only, so the demo cannot make room by deleting its past.
+Result<void> Demo::Impl::checkDisk()
+{
+    std::error_code unknown; // then the space is the largest number
+    const bool isFull = sizeOf(options.directory) > options.diskLimitBytes
+                        || std::filesystem::space(options.directory, unknown).available < kLeastFreeBytes;
+    traffic->setPaused(isFull);
+    if (!isAtDiskLimit.exchange(isFull) && isFull)
+        spdlog::warn("demo: the traffic has stopped, because the workspace exceeds {} MB or its disk is almost full",
+                     options.diskLimitBytes / 1'000'000);
+    return {};
 }
 
 Demo::Demo(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
@@ -235,7 +305,10 @@ Result<void> Demo::startTraffic(const std::string& engineUrl)
 {
     if (m_impl->traffic)
         return {};
-    auto staged = StagedTraffic::create(m_impl->loop, engineUrl, m_impl->world, m_impl->options.ownerDsn);
+    if (m_impl->metricsUntilUs)
+        if (const auto filled = continueMetrics(*m_impl->owner, *m_impl->metricsUntilUs); !filled)
+            return filled;
+    auto staged = StagedTraffic::create(m_impl->loop, engineUrl, m_impl->world);
     if (!staged)
         return staged.error();
     m_impl->stagedTraffic = *std::move(staged);
@@ -243,8 +316,9 @@ Result<void> Demo::startTraffic(const std::string& engineUrl)
     if (!traffic)
         return traffic.error();
     m_impl->traffic = *std::move(traffic);
-    for (jobs::PeriodicTask* task :
-         {&m_impl->scenarios, &m_impl->reversal, &m_impl->settlement, &m_impl->salaries, &m_impl->stages})
+    if (const auto checked = m_impl->checkDisk(); !checked)
+        return checked;
+    for (jobs::PeriodicTask* task : m_impl->tasks())
         task->start();
     return {};
 }
@@ -264,12 +338,28 @@ void Demo::play(DemoScenario scenario)
     m_impl->endOf(scenario) = bootTime() + kDemoScenarioDuration;
 }
 
+bool Demo::isAtDiskLimit() const
+{
+    return m_impl->isAtDiskLimit;
+}
+
+Result<std::int64_t> Demo::openAccount(std::int64_t balanceMinor) const
+{
+    auto owner = db::Connection::open(m_impl->options.ownerDsn, {.applicationName = "tekil demo"});
+    if (!owner)
+        return owner.error();
+    const auto opened = owner->run(sql::demo::customers::openOne,
+                                   db::Params().add(m_impl->world.merchants.front().name).add(balanceMinor));
+    if (!opened)
+        return opened.error();
+    return opened->int64(0, 0);
+}
+
 void Demo::stopTraffic()
 {
     if (m_impl->stagedTraffic)
         m_impl->stagedTraffic->stop();
-    for (jobs::PeriodicTask* task :
-         {&m_impl->scenarios, &m_impl->reversal, &m_impl->settlement, &m_impl->salaries, &m_impl->stages})
+    for (jobs::PeriodicTask* task : m_impl->tasks())
         task->stop();
     if (m_impl->traffic)
         m_impl->traffic->stop();

@@ -11,6 +11,7 @@ namespace {
 
 constexpr std::size_t kCustomers = 400;
 constexpr std::size_t kFirstNumber = 20'001;
+constexpr std::int64_t kExampleOpeningMinor = 240'000;
 
 constexpr std::array kGivenNames{"Ayşe",  "Mehmet", "Zeynep", "Mustafa", "Elif",  "Ahmet", "Fatma", "Emre",
                                  "Merve", "Can",    "Selin",  "Burak",   "Deniz", "Murat", "İrem",  "Hakan",
@@ -29,7 +30,7 @@ std::string currencyOf(std::size_t index)
 
 bool hasSalary(std::size_t index)
 {
-    return index % 100 != 50;
+    return index % 100 != 50 && index != kExampleCustomer;
 }
 
 std::int64_t typicalMinorOf(std::string_view currency)
@@ -49,7 +50,9 @@ Result<void> openAccounts(db::Connection& owner)
         currencies.push_back(currencyOf(i));
         const auto payments = static_cast<std::int64_t>(40 + i * 37 % 26);
         const std::int64_t typical = typicalMinorOf(currencies.back());
-        balances.push_back(hasSalary(i) ? payments * typical : typical / 50);
+        balances.push_back(i == kExampleCustomer ? kExampleOpeningMinor
+                           : hasSalary(i)        ? payments * typical
+                                                 : typical / 50);
     }
     const auto opened = owner.run(sql::demo::customers::open, db::Params().add(names).add(currencies).add(balances));
     return opened ? Result<void>() : opened.error();

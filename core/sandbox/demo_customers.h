@@ -18,6 +18,9 @@ struct DemoCustomer {
     bool isPaid = true; // false: the account stays almost empty, so that some payments are declined
 };
 
+// This customer has no salary and gets no traffic, so that the account shows only what the history put there.
+inline constexpr std::size_t kExampleCustomer = 17;
+
 // Opens and funds the accounts, unless they exist.
 Result<std::vector<DemoCustomer>> seedCustomers(db::Connection& owner);
 Result<void> grantCustomers(db::Connection& owner, std::span<const std::string> merchants,

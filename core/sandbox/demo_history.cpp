@@ -6,6 +6,7 @@
 #include "core/sandbox/history_writer.h"
 #include "core/sandbox/settlement_feed.h"
 #include "sql_demo.h"
+#include "sql_queries.h"
 #include "tekil_version.h"
 
 #include <spdlog/spdlog.h>
@@ -23,7 +24,7 @@ using Age = std::chrono::microseconds;
 using Days = std::chrono::days;
 namespace history = sql::demo::history;
 
-constexpr std::int64_t kHistoryPayments = 4'000;
+constexpr std::int64_t kHistoryPayments = 3'000; // before the last hour
 constexpr int kHistoryDays = 30;
 constexpr int kOldBankDays = 3; // in one of its files
 constexpr Age kOutageBegan = Days(9) + 16h, kOutageEnded = kOutageBegan - 40min;
@@ -56,7 +57,10 @@ payout = "payout"
 // The events of the month. Ages count back from the start of the seeding; sql/demo/history/plan.sql has the payments.
 class Story {
 public:
-    Story(HistoryWriter& writer, std::int64_t nowUs) : m_writer(writer), m_nowUs(nowUs) {}
+    Story(HistoryWriter& writer, DemoCustomer example, std::int64_t nowUs)
+        : m_writer(writer), m_example(std::move(example)), m_nowUs(nowUs)
+    {
+    }
 
     std::int64_t us(Age age) const { return m_nowUs - age.count(); }
     std::string time(Age age) const { return rfc3339(us(age)); }
@@ -65,9 +69,25 @@ public:
     // The file that resolves the outage's payments.
     Age afterOutage() const { return cutOff(9) - 30min; }
 
+    // From then on, the metrics are counted from the payments. No modelled bucket of five minutes reaches past it.
+    Age lastHour() const { return Age(m_nowUs) % 5min + 1h; }
+
     static constexpr Age kLastCutOff = 12min; // of the modern bank
 
-    void play()
+    // Before the planned payments, which spend this money.
+    void topUpExampleAccount()
+    {
+        for (const auto& [age, invoice, minor] :
+             {std::tuple<Age, const char*, std::int64_t>(Days(20) + 5h, "TOP-7188", 400'000),
+              {Days(4) + 2h, "TOP-7604", 300'000}}) {
+            m_writer.beginStep(us(age));
+            db::Params params;
+            params.add(m_writer.engine()).add(invoice).add(minor).add(m_example.id).add(m_example.accountId);
+            m_writer.run(history::cardPayment, params);
+        }
+    }
+
+    void play(const std::function<void(int percent)>& onProgress)
     {
         addSettlementFiles();
         addPayouts();
@@ -78,7 +98,10 @@ public:
         addDisputes();
         addTransfers();
         addWithdrawals();
+        addHolds();
+        std::size_t done = 0;
         for (const auto& [age, step] : m_steps) {
+            onProgress(static_cast<int>(100 * done++ / m_steps.size()));
             m_writer.beginStep(us(age));
             step();
         }
@@ -151,13 +174,15 @@ private:
     void addDisputes();
     void addTransfers();
     void addWithdrawals();
+    void addHolds();
 
     HistoryWriter& m_writer;
+    DemoCustomer m_example;
     std::int64_t m_nowUs;
     std::multimap<Age, Step, std::greater<>> m_steps;
 };
 
-// No complete file of oldbank covers the payments that stay Unknown: one file is cut off, and the last one is held.
+// One file of oldbank is cut off. Its last one is held, so the payments that it covers stay Unknown.
 void Story::addSettlementFiles()
 {
     for (int days = 0; days < kHistoryDays; ++days)
@@ -258,6 +283,7 @@ void Story::addRefunds()
     });
     approvedAt(Days(23), "finance1",
                refund("cancelled order", 100, "customer_request", "The order was never shipped."));
+    approvedAt(Days(16), "finance2", refund("example refund", 15, "merchant_request", "One item was out of stock."));
     approvedAt(Days(10), "finance2", refund("damaged goods", 40, "merchant_request", "Two items arrived damaged."));
     approvedAt(22h, "finance1", refund("cancelled event", 100, "merchant_request", "The concert was cancelled."));
     requestAt(Days(14) + 3h,
@@ -297,9 +323,8 @@ void Story::addUnknownPayments()
                               .reason = "oldbank has no status inquiry, so about ten Unknown payments are normal."};
     });
     at(3h, [this] {
-        m_writer.note("operations1", "payment", payment("oldest unknown"),
-                      "That day's settlement file was cut off. The bank has now confirmed by phone that it never "
-                      "received this charge (ticket 90177).");
+        m_writer.note("operations1", "payment", payment("unknown for hours"),
+                      "The bank has confirmed by phone that it never received this charge (ticket 90177).");
     });
 }
 
@@ -311,7 +336,7 @@ void Story::addCases()
     approvedAt(cutOff(13) - 2h, "finance2",
                onCase("book_difference", "posted difference", "The bank captured less than was requested."));
     pendingAt(4min, onCase("book_difference", "open difference", "The bank captured less than was requested."));
-    at(6min, [this] {
+    at(2h, [this] {
         m_writer.note("operations1", "case", caseOf("open duplicate"),
                       "The customer called: the card shows two charges.");
     });
@@ -324,7 +349,7 @@ void Story::addDisputes()
                             const std::optional<std::string>& customer) {
         at(age, [=, this] {
             m_writer.run(history::cardPayment,
-                         db::Params().add(m_writer.engine()).add(invoice).add(minor).add(customer));
+                         db::Params().add(m_writer.engine()).add(invoice).add(minor).add(customer).addNull());
         });
     };
     const auto report = [this](Age age, const char* invoice, const char* status, const char* reason) {
@@ -384,6 +409,24 @@ void Story::addWithdrawals()
     withdraw(25min, "market", 780'000, "ba_market_new");
 }
 
+// On the example account: one is canceled, one is captured in part, and one still holds its money.
+void Story::addHolds()
+{
+    const auto step = [this](Age age, const char* kind, const char* invoice, std::int64_t minor) {
+        at(age, [=, this] {
+            db::Params params;
+            params.add(m_writer.engine()).add(kind).add(invoice).add(minor).add(m_example.accountId).add(m_example.id);
+            m_writer.run(history::startHoldStep, params);
+            m_writer.sendWaiting();
+        });
+    };
+    step(Days(23) + 2h, "authorization", "45460", 62'000);
+    step(Days(21) + 5h, "cancellation", "45460", 62'000);
+    step(Days(13) + 3h, "authorization", "45710", 120'000);
+    step(Days(10) + 8h, "capture", "45710", 105'000);
+    step(Days(2) + 4h, "authorization", "45915", 20'000);
+}
+
 // After the rows have been moved back in time, which a closed day would not survive. Yesterday stays open.
 void closePastDays(HistoryWriter& writer)
 {
@@ -394,6 +437,17 @@ void closePastDays(HistoryWriter& writer)
                      "Waiting for the bank to send its file again.");
         writer.carry("finance1", day, std::nullopt, "Under investigation; reviewed with operations.");
         writer.closeDay(day, "finance1", "finance2", reason);
+    }
+}
+
+// The engine would do this too, but only some seconds after the Overview has opened.
+void rollUpInsights(HistoryWriter& writer)
+{
+    constexpr int kMostSteps = 20, kBatch = 10'000;
+    for (int step = 0; step < kMostSteps; ++step) {
+        const auto isWaiting = writer.run(sql::metrics::rollUpInsights, db::Params().add(kBatch));
+        if (!isWaiting || (!isWaiting->boolean(0, 0) && writer.textOf(history::isRolledUp) == "true"))
+            return;
     }
 }
 
@@ -410,71 +464,120 @@ db::Params planParams(const Story& story, const DemoWorld& world)
     db::Params params;
     params.add(story.time({})).add(kHistoryPayments).add(story.time(kOutageBegan)).add(story.time(kOutageEnded));
     params.add(accounts).add(ids).add(currencies).add(typical);
+    params.add(story.time(story.lastHour())).add(world.example->accountId).add(world.example->id);
     return params;
 }
 
-db::Params outageParams(const Story& story)
+db::Params outageParams(const Story& story, Age until)
 {
     db::Params params;
-    params.add(story.time({})).add(story.time(kOutageBegan)).add(story.time(kOutageEnded));
+    params.add(story.time(until)).add(story.time(kOutageBegan)).add(story.time(kOutageEnded));
     params.add(story.time(story.afterOutage()));
     return params;
 }
 
-Result<void> writeMetrics(const std::string& ownerDsn, const db::Params& params, const db::Params& outage)
+using Statements = std::vector<std::pair<sql::Statement, db::Params>>;
+
+// On a connection of their own, so that they use the second core.
+std::future<Result<void>> runBeside(const std::string& ownerDsn, Statements statements)
 {
-    auto owner = db::Connection::open(ownerDsn, historySettings());
-    if (!owner)
-        return owner.error();
-    if (const auto made = owner->run(history::rhythm); !made)
-        return made.error();
-    if (const auto sampled = owner->run(history::metrics, params); !sampled)
-        return sampled.error();
-    const auto written = owner->run(history::refusals, outage);
-    return written ? Result<void>() : written.error();
+    return std::async(std::launch::async, [ownerDsn, statements = std::move(statements)]() -> Result<void> {
+        auto owner = db::Connection::open(ownerDsn, historySettings());
+        if (!owner)
+            return owner.error();
+        for (const auto& [statement, params] : statements)
+            if (const auto ran = owner->run(statement, params); !ran)
+                return ran.error();
+        return {};
+    });
+}
+
+Statements modelledMetrics(const Story& story, const std::string& unknownSince)
+{
+    db::Params metrics = outageParams(story, story.lastHour());
+    metrics.add(unknownSince).add(story.time(kUnknownRefund)).add(story.time({}));
+    return {{history::rhythm, {}},
+            {history::incidents, {}},
+            {history::metrics, metrics},
+            {history::refusals, db::Params().add(story.time(kOutageBegan)).add(story.time(kOutageEnded))}};
+}
+
+Statements countedMetrics(const Story& story)
+{
+    const db::Params since = db::Params().add(story.time(story.lastHour()));
+    return {{history::countMetrics, db::Params(since).add(story.time({}))}, {history::rollUpMetrics, since}};
+}
+
+void planPayments(HistoryWriter& writer, Story& story, const HistoryOptions& options, const DemoWorld& world)
+{
+    constexpr Age kBeginning = Days(kHistoryDays) + 5h;
+    for (const sql::Statement& statement :
+         {history::rhythm, history::incidents, history::rewriteTimes, history::timeline, history::stepTime,
+          history::idAt, history::planTable, history::cardPayments, history::checkouts, history::holds})
+        writer.run(statement);
+    writer.run(history::beginStep, db::Params().add(story.time(kBeginning)).add(rfc3339(options.worldBeganUs)));
+    writer.run(history::engine, db::Params().add(writer.engine()).add(story.time({})).add(TEKIL_VERSION));
+    writer.run(history::plan, planParams(story, world));
+    writer.run(history::allowRefunds);
+    story.topUpExampleAccount();
+    writer.beginStep(story.us(kBeginning));
+}
+
+// The percentages follow the steps' usual shares of the time.
+Result<void> writeHistory(HistoryWriter& writer, Story& story, const HistoryOptions& options, const DemoWorld& world)
+{
+    using enum DemoProgress::Step;
+    planPayments(writer, story, options, world);
+    auto modelled = runBeside(options.ownerDsn, modelledMetrics(story, writer.textOf(history::unknownSince)));
+    writer.processPlannedPayments([&](int percent) { options.onProgress({Payments, 8 + percent * 22 / 100}); });
+    story.play([&](int percent) { options.onProgress({Events, 35 + percent * 50 / 100}); });
+    writer.run(history::stopInquiries);
+    writer.run(history::backdateSteps);
+    writer.run(history::parkWebhooks, db::Params().add(story.time({})));
+    options.onProgress({Charts, 88});
+    if (const Result<void> written = modelled.get(); !written)
+        return written;
+    auto counted = runBeside(options.ownerDsn, countedMetrics(story));
+    closePastDays(writer);
+    if (const Result<void> written = counted.get(); !written)
+        return written;
+    writer.run(history::alarms, outageParams(story, {}));
+    options.onProgress({Charts, 95});
+    rollUpInsights(writer);
+    options.onProgress({Charts, 100});
+    return writer.result();
 }
 
 } // namespace
 
-Result<void> seedHistory(const std::string& ownerDsn, const std::filesystem::path& directory, const DemoWorld& world,
-                         std::int64_t worldBeganUs)
+Result<std::optional<std::int64_t>> seedHistory(const HistoryOptions& options, const DemoWorld& world)
 {
-    auto owner = db::Connection::open(ownerDsn, historySettings());
+    auto owner = db::Connection::open(options.ownerDsn, historySettings());
     if (!owner)
         return owner.error();
-    if (const auto wanted = owner->run(history::isWanted, {}, db::Mode::Reads); !wanted || !wanted->boolean(0, 0))
-        return wanted ? Result<void>() : wanted.error();
+    const auto wanted = owner->run(history::isWanted, {}, db::Mode::Reads);
+    if (!wanted)
+        return wanted.error();
+    if (!wanted->boolean(0, 0) || !world.example)
+        return std::optional<std::int64_t>();
 
-    HistoryWriter writer(*std::move(owner), ownerDsn, world);
-    Story story(writer, worldBeganUs / 1'000'000 * 1'000'000);
-    for (const sql::Statement& statement : {history::rhythm, history::rewriteTimes, history::timeline,
-                                            history::planTable, history::cardPayments, history::checkouts})
-        writer.run(statement);
-    writer.run(history::beginStep, db::Params().add(story.time(Days(kHistoryDays) + 5h)).add(rfc3339(worldBeganUs)));
-    writer.run(history::engine, db::Params().add(writer.engine()).add(story.time({})).add(TEKIL_VERSION));
-    writer.run(history::plan, planParams(story, world));
-    writer.run(history::allowRefunds);
-
-    db::Params metrics = outageParams(story);
-    metrics.add(writer.textOf(history::unknownSince)).add(story.time(kUnknownRefund));
-    auto metricsWritten = std::async(std::launch::async, writeMetrics, ownerDsn, metrics,
-                                     db::Params().add(story.time(kOutageBegan)).add(story.time(kOutageEnded)));
-
-    writer.processPlannedPayments();
-    story.play();
-    writer.run(history::stopInquiries);
-    writer.run(history::backdateSteps);
-    writer.run(history::parkWebhooks, db::Params().add(story.time({})));
-    writer.run(history::alarms, outageParams(story));
-    closePastDays(writer);
-    for (const Result<void>& done :
-         {writer.result(), metricsWritten.get(),
-          SettlementFeed::skipTo(settlementFolder(directory), kModernBank, story.us(Story::kLastCutOff)),
-          SettlementFeed::skipTo(settlementFolder(directory), kOldBank, story.us({}))})
+    HistoryWriter writer(*std::move(owner), options.ownerDsn, world);
+    Story story(writer, *world.example, options.worldBeganUs / 1'000'000 * 1'000'000);
+    const std::filesystem::path folder = settlementFolder(options.directory);
+    for (const Result<void>& done : {writeHistory(writer, story, options, world),
+                                     SettlementFeed::skipTo(folder, kModernBank, story.us(Story::kLastCutOff)),
+                                     SettlementFeed::skipTo(folder, kOldBank, story.us({}))})
         if (!done)
             return Error{done.error().code, "cannot seed the demo's history: " + done.error().detail};
-    spdlog::info("demo: seeded a month of history in {} ms", (wallClockUs() - worldBeganUs) / 1'000);
-    return {};
+    spdlog::info("demo: seeded a month of history in {} ms", (wallClockUs() - options.worldBeganUs) / 1'000);
+    return std::optional(story.us({}));
+}
+
+Result<void> continueMetrics(db::Connection& owner, std::int64_t fromUs)
+{
+    const std::int64_t untilUs = wallClockUs() / 1'000'000 * 1'000'000;
+    const auto counted = owner.run(history::countMetrics, db::Params().add(rfc3339(fromUs)).add(rfc3339(untilUs)));
+    return counted ? Result<void>() : counted.error();
 }
 
 } // namespace tekil::sandbox

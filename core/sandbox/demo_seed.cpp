@@ -155,6 +155,10 @@ Result<DemoWorld> seedDemo(db::Connection& owner, const std::filesystem::path& d
     if (const auto allowed = owner.run(sql::demo::stages::allowWithdrawals); !allowed)
         return allowed.error();
     DemoWorld world{.banks = banks, .merchants = {}, .customers = *std::move(customers)};
+    if (world.customers.size() > kExampleCustomer) {
+        world.example = world.customers.at(kExampleCustomer);
+        world.customers.erase(world.customers.begin() + kExampleCustomer);
+    }
     for (const Secret& merchant : *merchants)
         world.merchants.push_back({merchant.name, merchant.secret});
     for (const Secret& login : *logins)

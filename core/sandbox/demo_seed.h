@@ -8,6 +8,7 @@
 
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,7 +30,8 @@ using DemoBanks = std::map<std::string, Bank*>; // by provider
 struct DemoWorld {
     DemoBanks banks;
     std::vector<DemoMerchant> merchants;
-    std::vector<DemoCustomer> customers;
+    std::vector<DemoCustomer> customers; // without the example
+    std::optional<DemoCustomer> example = {}; // see kExampleCustomer
     std::map<std::string, std::string> logins = {}; // each operator's user and password, as conninfo keywords
 };
 

@@ -12,13 +12,13 @@
 #include <unistd.h>
 
 #include <array>
+#include <utility>
 
 namespace tekil::sandbox {
 
 namespace {
 
-// A batch's duration becomes part of its payments' latency.
-constexpr std::int64_t kHistoryBatch = 250;
+constexpr std::int64_t kHistoryBatch = 500;
 
 // How the bank books a planned payment; see sql/demo/history/plan.sql.
 BankRule ruleFor(std::string_view outcome, std::string_view tag, const BankOperation& charge)
@@ -42,7 +42,7 @@ db::ConnectionSettings historySettings()
 {
     db::ConnectionSettings settings = reconciliation::importSettings();
     settings.applicationName = "tekil demo";
-    settings.extra = {{"synchronous_commit", "off"}, {"work_mem", "64MB"}};
+    settings.extra = {{"synchronous_commit", "off"}, {"work_mem", "64MB"}, {"plan_cache_mode", "force_generic_plan"}};
     return settings;
 }
 
@@ -80,43 +80,64 @@ void HistoryWriter::beginStep(std::int64_t atUs)
     run(sql::demo::history::beginStep, db::Params().add(rfc3339(atUs)).addNull());
 }
 
-void HistoryWriter::processPlannedPayments()
+void HistoryWriter::processPlannedPayments(const std::function<void(int percent)>& onProgress)
 {
     const auto planned = run(sql::demo::history::planned);
-    for (std::int64_t first = 1; planned && first <= planned->int64(0, 0); first += kHistoryBatch)
+    for (std::int64_t first = 1; planned && first <= planned->int64(0, 0); first += kHistoryBatch) {
+        onProgress(static_cast<int>(100 * first / planned->int64(0, 0)));
         processBatch(first, first + kHistoryBatch - 1);
+    }
     run(sql::demo::history::backdatePayments);
 }
 
+std::optional<std::string> HistoryWriter::charge(const db::Rows& sent, int row)
+{
+    const std::string id = sent.uuid(row, 0).text();
+    const std::string_view outcome = sent.text(row, 5), tag = sent.text(row, 6);
+    if (outcome == "unsent")
+        return std::nullopt;
+    const bool isNamed = tag != "unreferenced";
+    const BankOperation operation{.kind = BankKind::Charge,
+                                  .idempotencyKey = id,
+                                  .operationId = isNamed ? id : "",
+                                  .originalOperationId = {},
+                                  .merchantReference = std::string(isNamed ? sent.text(row, 2) : ""),
+                                  .amountMinor = sent.int64(row, 3),
+                                  .currency = *Currency::fromCode(sent.text(row, 4))};
+    std::string response = m_banks.at(std::string(sent.text(row, 1)))
+                               ->takePast(operation, ruleFor(outcome, tag, operation), sent.int64(row, 7));
+    return outcome == "lost" ? std::nullopt : std::optional(std::move(response));
+}
+
+// Repeated requests are stored between the phases, so that a key's events have their ids in the order of their times.
 void HistoryWriter::processBatch(std::int64_t first, std::int64_t last)
 {
+    namespace history = sql::demo::history;
     const db::Params batch = db::Params().add(first).add(last).add(m_engine);
-    run(sql::demo::history::claim, batch);
-    const auto sent = run(sql::demo::history::send, batch);
+    const auto repeat = [&](std::string_view phase) { run(history::repeat, db::Params(batch).add(phase)); };
+    run(history::claim, batch);
+    const auto sent = run(history::send, batch);
     if (!sent)
         return;
-    std::vector<Uuid> ids;
-    std::vector<std::optional<std::string>> responses;
+    std::vector<Uuid> ids, askedIds;
+    std::vector<std::optional<std::string>> responses, askedResponses;
     for (int row = 0; row < sent->count(); ++row) {
         ids.push_back(sent->uuid(row, 0));
-        responses.emplace_back();
-        const std::string_view outcome = sent->text(row, 5), tag = sent->text(row, 6);
-        if (outcome == "unsent")
-            continue;
-        const bool isNamed = tag != "unreferenced";
-        const BankOperation charge{.kind = BankKind::Charge,
-                                   .idempotencyKey = ids.back().text(),
-                                   .operationId = isNamed ? ids.back().text() : "",
-                                   .originalOperationId = {},
-                                   .merchantReference = std::string(isNamed ? sent->text(row, 2) : ""),
-                                   .amountMinor = sent->int64(row, 3),
-                                   .currency = *Currency::fromCode(sent->text(row, 4))};
-        std::string response = m_banks.at(std::string(sent->text(row, 1)))
-                                   ->takePast(charge, ruleFor(outcome, tag, charge), sent->int64(row, 7));
-        if (outcome != "lost")
-            responses.back() = std::move(response);
+        responses.push_back(charge(*sent, row));
+        if (sent->boolean(row, 8)) {
+            askedIds.push_back(ids.back());
+            askedResponses.push_back(std::exchange(responses.back(), std::nullopt));
+        }
     }
-    run(sql::demo::history::finish, db::Params().add(ids).add(responses).add(m_engine));
+    repeat("sent");
+    run(history::finish, db::Params().add(ids).add(responses).add(m_engine));
+    run(history::markPhase, db::Params().add(first).add(last));
+    if (!askedIds.empty()) {
+        repeat("unknown");
+        run(history::inquire, db::Params().add(askedIds).add(askedResponses).add(m_engine));
+        run(history::markPhase, db::Params().add(first).add(last));
+    }
+    repeat("done");
 }
 
 void HistoryWriter::sendWaiting(bool areAnswered)
@@ -124,12 +145,11 @@ void HistoryWriter::sendWaiting(bool areAnswered)
     const auto waiting = run(sql::demo::history::waitingOperations);
     for (int row = 0; waiting && row < waiting->count(); ++row) {
         const Uuid id = waiting->uuid(row, 0);
-        const bool isRefund = !waiting->text(row, 1).empty();
-        const BankOperation operation{.kind = isRefund ? BankKind::Refund : BankKind::Withdrawal,
+        const BankOperation operation{.kind = *bankKindOf(waiting->text(row, 6)),
                                       .idempotencyKey = id.text(),
                                       .operationId = id.text(),
                                       .originalOperationId = std::string(waiting->text(row, 1)),
-                                      .merchantReference = {},
+                                      .merchantReference = std::string(waiting->text(row, 7)),
                                       .amountMinor = waiting->int64(row, 3),
                                       .currency = *Currency::fromCode(waiting->text(row, 4)),
                                       .destination = std::string(waiting->text(row, 5))};

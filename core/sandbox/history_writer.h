@@ -4,6 +4,7 @@
 #include "core/reconciliation/settlement_import.h"
 #include "core/sandbox/demo_seed.h"
 
+#include <functional>
 #include <map>
 
 namespace tekil::sandbox {
@@ -40,8 +41,8 @@ public:
     // What is written from now on is moved to this moment by sql/demo/history/backdate_steps.sql.
     void beginStep(std::int64_t atUs);
 
-    void processPlannedPayments();
-    void sendWaiting(bool areAnswered = true); // refunds and withdrawals
+    void processPlannedPayments(const std::function<void(int percent)>& onProgress);
+    void sendWaiting(bool areAnswered = true); // every operation but charges and checkouts
     void checkout(const std::string& invoice, std::int64_t amountMinor, bool isPaid); // in lira, at the modern bank
     void returnWithdrawal(const std::string& provider, const std::string& id); // its next file reports that
 
@@ -69,6 +70,8 @@ private:
         return !m_error;
     }
     void processBatch(std::int64_t first, std::int64_t last);
+    // Lets the bank take a row of sql/demo/history/send.sql. Nothing: no response ever arrives.
+    std::optional<std::string> charge(const db::Rows& sent, int row);
     std::optional<db::Rows> act(const std::string& login, const sql::Statement& statement, const db::Params& params);
 
     db::Connection m_owner;

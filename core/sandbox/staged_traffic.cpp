@@ -2,7 +2,6 @@
 
 #include "core/base/clock.h"
 #include "core/base/json.h"
-#include "sql_demo.h"
 
 #include <algorithm>
 #include <future>
@@ -17,17 +16,16 @@ constexpr std::size_t kWaitingHolds = 6;
 } // namespace
 
 Result<std::unique_ptr<StagedTraffic>> StagedTraffic::create(http::Loop& loop, const std::string& engineUrl,
-                                                             const DemoWorld& world, std::string ownerDsn)
+                                                             const DemoWorld& world)
 {
     auto client = http::Client::create(loop, {.baseUrl = engineUrl, .timeout = std::chrono::seconds(4)});
     if (!client)
         return client.error();
-    return std::unique_ptr<StagedTraffic>(new StagedTraffic(*std::move(client), world, std::move(ownerDsn)));
+    return std::unique_ptr<StagedTraffic>(new StagedTraffic(*std::move(client), world));
 }
 
-StagedTraffic::StagedTraffic(std::unique_ptr<http::Client> client, const DemoWorld& world, std::string ownerDsn)
-    : m_client(std::move(client)), m_world(world), m_ownerDsn(std::move(ownerDsn)),
-      m_nextInvoice(wallClockMs() % 100'000'000)
+StagedTraffic::StagedTraffic(std::unique_ptr<http::Client> client, const DemoWorld& world)
+    : m_client(std::move(client)), m_world(world), m_nextInvoice(wallClockMs() % 100'000'000)
 {
 }
 
@@ -71,20 +69,7 @@ std::optional<std::string> StagedTraffic::startPayment(bool isCheckout, std::int
     return post("/payments", body.take(), isCheckout ? "AwaitingCustomer" : "Authorized");
 }
 
-Result<void> StagedTraffic::leaveExpiringHold()
-{
-    const auto hold = startPayment(false, 480);
-    if (!hold)
-        return {};
-    auto owner = db::Connection::open(m_ownerDsn, {.applicationName = "tekil demo"});
-    if (!owner)
-        return owner.error();
-    const auto shortened = owner->run(sql::demo::stages::shortenHold, db::Params().add(*hold));
-    m_hasExpiringHold = shortened.ok();
-    return shortened ? Result<void>() : shortened.error();
-}
-
-Result<void> StagedTraffic::playRound()
+void StagedTraffic::playRound()
 {
     const std::int64_t lira = 5 + 7 * ++m_round % 15;
     if (const auto page = startPayment(true, lira))
@@ -101,7 +86,6 @@ Result<void> StagedTraffic::playRound()
              cancels ? "Canceled" : "Completed");
         m_holds.pop_front();
     }
-    return m_hasExpiringHold ? Result<void>() : leaveExpiringHold();
 }
 
 } // namespace tekil::sandbox

@@ -12,25 +12,22 @@ namespace tekil::sandbox {
 class StagedTraffic {
 public:
     static Result<std::unique_ptr<StagedTraffic>> create(http::Loop& loop, const std::string& engineUrl,
-                                                         const DemoWorld& world, std::string ownerDsn);
-    // A paid and an abandoned checkout, a hold that is captured in part, and one that waits for a few rounds. The first
-    // round also leaves a hold that expires soon. It blocks, so it must not run on the loop.
-    Result<void> playRound();
+                                                         const DemoWorld& world);
+    // A paid and an abandoned checkout, a hold that is captured in part, and one that waits for a few rounds.
+    // It blocks, so it must not run on the loop.
+    void playRound();
     void stop() { m_stopped = true; } // the round sends nothing more
 
 private:
-    StagedTraffic(std::unique_ptr<http::Client> client, const DemoWorld& world, std::string ownerDsn);
+    StagedTraffic(std::unique_ptr<http::Client> client, const DemoWorld& world);
     // These return the payment's id, or nothing if it has not reached the status that was asked for.
     std::optional<std::string> post(const std::string& path, std::string body, std::string_view status);
     std::optional<std::string> startPayment(bool isCheckout, std::int64_t lira);
-    Result<void> leaveExpiringHold();
 
     std::unique_ptr<http::Client> m_client;
     const DemoWorld& m_world;
-    const std::string m_ownerDsn;
     std::deque<std::string> m_holds;
     std::int64_t m_round = 0, m_nextInvoice;
-    bool m_hasExpiringHold = false;
     std::atomic<bool> m_stopped = false;
 };
 

@@ -55,20 +55,19 @@ void Traffic::scheduleNext()
 
 void Traffic::sendNext()
 {
-    if (m_stopped)
+    if (m_stopped || m_paused)
         return;
     const Payment payment = makePayment(
         m_world.merchants[static_cast<std::size_t>(below(std::ssize(m_world.merchants)))]);
     send(payment);
     const std::int64_t oddity = below(100);
-    if (oddity < 5) { // a double click, or a client that was not patient
-        for (std::int64_t i = 0; i <= below(3); ++i)
-            m_loop.after(std::chrono::milliseconds(below(500)), [this, payment] { send(payment); });
-    } else if (oddity < 8) { // the same key with other money
+    if (oddity < 3) { // a double click, or a client that was not patient
+        m_loop.after(std::chrono::milliseconds(below(500)), [this, payment] { send(payment); });
+    } else if (oddity < 4) { // the same key with other money
         Payment other = payment;
         other.body.insert(1, "\"description\":\"changed\",");
         m_loop.after(400ms, [this, other] { send(other); });
-    } else if (oddity < 10) { // the same invoice with a new key
+    } else if (oddity < 5) { // the same invoice with a new key
         Payment other = payment;
         other.key += "-again";
         m_loop.after(600ms, [this, other] { send(other); });

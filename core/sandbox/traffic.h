@@ -18,6 +18,7 @@ public:
                                                   std::chrono::milliseconds gap);
     // Extra payments of one merchant, spread over the next second. Each is then repeated with the same key.
     void surge(std::string_view merchant, int payments, int repeatsEach);
+    void setPaused(bool isPaused) { m_paused = isPaused; } // surges go on
     // No request is sent after this; those under way end by themselves.
     void stop() { m_stopped = true; }
 
@@ -41,7 +42,7 @@ private:
     std::unique_ptr<http::Client> m_client;
     const DemoWorld m_world;
     const std::chrono::milliseconds m_gap;
-    std::atomic<bool> m_stopped = false;
+    std::atomic<bool> m_stopped = false, m_paused = false;
     std::atomic<std::int64_t> m_nextInvoice;
     std::mutex m_mutex;
     std::mt19937_64 m_random{std::random_device{}()};

@@ -1,5 +1,5 @@
 -- Moves every row of the planned payments to the payment's time, with its own latency. Their messages count as sent, and
--- the counters of the last minute become totals.
+-- the counters of the last minute become totals. A time before the claim is already in the past, and one after the batch is a deadline.
 do $$
 declare
     target record;
@@ -11,7 +11,12 @@ begin
          where c.relnamespace = 'tekil'::regnamespace and c.relkind = 'r' and a.attname in ('operation_id', 'transaction_id')
     loop
         perform pg_temp.rewrite_times(target.oid,
-            $t$p.at + (t.%1$I - p.claimed_at) + case when t.%1$I > p.sent_at then p.latency else '0' end$t$,
+            $t$case when t.%1$I < p.claimed_at then t.%1$I
+                    when t.%1$I = p.claimed_at then p.at
+                    when t.%1$I <= coalesce(p.sent_at, p.done_at) then p.at + interval '4 milliseconds'
+                    when t.%1$I <= p.answered_at then p.at + p.latency
+                    when t.%1$I <= p.done_at then p.at + p.asked_after
+                    else p.at + (t.%1$I - p.claimed_at) end$t$,
             format('from plan p where p.operation_id = t.%I', target.attname));
     end loop;
     analyze tekil.payment, tekil.idempotency_record, tekil.payment_state_change, tekil.stored_attempt, tekil.ledger_entry;

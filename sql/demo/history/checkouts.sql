@@ -3,8 +3,7 @@ create function pg_temp.open_checkout(engine uuid, invoice text, amount_minor bi
     language plpgsql
 as $$
 declare
-    id constant uuid := (lpad(to_hex((extract(epoch from (select max(l.stands_for) from timeline l)) * 1000)::bigint), 12, '0') || '7'
-                         || substr(replace(gen_random_uuid()::text, '-', ''), 14))::uuid;
+    id constant uuid := pg_temp.id_at(pg_temp.step_time());
 begin
     insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, hash_version, request_hash, status, account_id,
         provider_id, customer_id, payment_type, invoice_id, invoice_is_number, amount_minor, currency, lease_holder, locked_until,
@@ -13,7 +12,7 @@ begin
            p.customer_id, 'sale', invoice, false, open_checkout.amount_minor, p.currency, engine, clock_timestamp() + interval '30 seconds', 1,
            clock_timestamp(), clock_timestamp() + m.key_retention, nextval('tekil.key_event_event_id_seq'), engine, 'checkout',
            '{"returnUrl":"https://shop.example/orders","isManual":false,"saveMethod":false}'
-      from tekil.merchant m, (select * from plan x where x.tag is not null order by hashtext(x.tag || invoice) limit 1) p
+      from tekil.merchant m, (select * from plan x where x.tag like 'outage %' order by hashtext(x.tag || invoice) limit 1) p
      where m.name = 'bilet';
     perform tekil.accept_claims(false, array[id], '{1}', engine);
     perform tekil.open_attempts(array[id], '{1}', array[tekil.charge_json(id, invoice, amount_minor, 'TRY', 2::smallint)], engine,

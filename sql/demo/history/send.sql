@@ -11,5 +11,5 @@ accepted as materialized (
      where a.send_before is not null),
 sent as (update plan p set sent_at = a.at from accepted a where a.operation_id = p.operation_id returning p.*)
 select s.operation_id, v.name, s.invoice_id, s.amount_minor, s.currency, s.outcome, coalesce(s.tag, ''),
-       (extract(epoch from s.at + s.latency / 2) * 1000000)::bigint
+       (extract(epoch from s.at + s.latency / 2) * 1000000)::bigint, s.asked_after is not null
   from sent s join tekil.provider v on v.provider_id = s.provider_id order by s.number

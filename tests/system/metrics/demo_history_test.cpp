@@ -18,6 +18,12 @@ using namespace tekil;
 using namespace tekil::test;
 using namespace std::chrono_literals;
 
+namespace {
+
+const std::string kSeededAt = "(select max(ended_at) from tekil.engine_instance where host = 'pay-01')";
+
+} // namespace
+
 class DemoHistoryTest : public QObject {
     Q_OBJECT
 
@@ -26,6 +32,7 @@ class DemoHistoryTest : public QObject {
     std::optional<workspace::Workspace> m_workspace;
     std::unique_ptr<sandbox::Demo> m_demo;
     std::unique_ptr<Engine> m_engine;
+    std::vector<int> m_percents; // that the demo has reported
 
     std::string path() const { return m_directory.filePath(QStringLiteral("ws")).toStdString(); }
     std::string sql(const std::string& text) const { return runSql(m_workspace->dsn("tekil_owner"), text); }
@@ -41,9 +48,27 @@ class DemoHistoryTest : public QObject {
     void openDemo()
     {
         auto opened = sandbox::Demo::open(
-            {.ownerDsn = m_workspace->dsn("tekil_owner"), .directory = path(), .settlementPeriod = 1s});
+            {.ownerDsn = m_workspace->dsn("tekil_owner"),
+             .directory = path(),
+             .settlementPeriod = 1s,
+             .onProgress = [this](DemoProgress progress) { m_percents.push_back(progress.percent); }});
         QVERIFY2(opened.ok(), opened ? "" : opened.error().detail.c_str());
         m_demo = *std::move(opened);
+    }
+
+    void startEngine()
+    {
+        m_engine = Engine::start({"--workspace", path(), "--listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"},
+                                 {}, m_directory.filePath(QStringLiteral("tekild.log")).toStdString());
+        QVERIFY(m_engine && m_demo->startTraffic("http://127.0.0.1:" + std::to_string(m_engine->port())).ok());
+    }
+
+    void awaitFilesOfBothBanks() const
+    {
+        const std::string now = sql("select now()");
+        QTRY_COMPARE(
+            sql("select count(distinct provider_id) from tekil.settlement_file where imported_at > '" + now + "'"),
+            "2");
     }
 
     void stopEngine()
@@ -115,7 +140,7 @@ private Q_SLOTS:
         row("ordinary balances",
             "count(*) > 300 and max(available_minor) < 5000000 from tekil.account where kind = 'customer'");
         row("every age of Unknown", "count(distinct width_bucket((select max(created_at) from tekil.payment) - "
-                                    "created_at, '{5 min, 30 min, 2 hours, 1 day}'::interval[])) = 5"
+                                    "created_at, '{5 min, 30 min, 2 hours, 6 hours}'::interval[])) = 5"
                                     " from tekil.payment where status = 'Unknown'");
         row("refunds", "array_agg(status) @> '{Completed, Unknown}' and min(created_at) < now() - interval '20 days' "
                        "from tekil.refund");
@@ -130,7 +155,7 @@ private Q_SLOTS:
         row("an overdue case", "bool_or(is_overdue) from console.reconciliation_case where state = 'open'");
         row("a recent duplicate",
             "count(*) = 1 from tekil.reconciliation_case c join tekil.payment p using (operation_id)"
-            " where c.kind = 'duplicate_charge' and c.state = 'open' and p.created_at > now() - interval '1 hour'");
+            " where c.kind = 'duplicate_charge' and c.state = 'open' and p.created_at > now() - interval '12 hours'");
         row("files", "array_agg(state) @> '{imported, quarantined}' and bool_or(consequences = 'held') from "
                      "tekil.settlement_file");
         row("payouts", "bool_or(awaited_minor = 0) and bool_or(awaited_minor > 0) from tekil.payout_standing");
@@ -146,12 +171,125 @@ private Q_SLOTS:
             "w.worsened_us)");
         row("an audit log in order", "count(*) = 0 from (select at < lag(at) over (order by entry_id) as early from "
                                      "tekil.audit_log) l where early");
+        row("insights", "payments = (select count(*) from tekil.payment where created_at < counted_until) and payments "
+                        "> 4000 from tekil.insight_progress");
         row("guards in force", "count(*) = 0 from pg_trigger where tgenabled <> 'O'");
     }
     void everyListHasAPast()
     {
         QFETCH(QByteArray, condition);
         QCOMPARE(sql("select " + condition.toStdString()), "t");
+    }
+
+    void theSeedingReportsItsProgress()
+    {
+        QVERIFY(std::ranges::is_sorted(m_percents));
+        QCOMPARE(m_percents.front(), 0);
+        QCOMPARE(m_percents.back(), 100);
+        QVERIFY(std::ranges::adjacent_find(m_percents, [](int a, int b) { return b - a > 15; }) == m_percents.end());
+    }
+
+    // Only open cases and other waiting work have an alarm.
+    void itOpensHealthy()
+    {
+        QCOMPARE(sql("select string_agg(distinct kind, ' ') from console.active_alarms() where priority < 3"),
+                 "case parked_messages refund withdrawal");
+        QCOMPARE(sql("select min(priority) from console.active_alarms()"), "2");
+        QCOMPARE(sql("select reconcile_age_seconds < 8 * 3600 and unknown_payments < 10 from tekil.metric_sample"
+                     " where step_seconds = 1 and scope = 'all' order by at desc limit 1"),
+                 "t");
+    }
+
+    void theLastHourHasAPeakAStormAndAnOutage()
+    {
+        const std::string lastHour = " > " + kSeededAt + " - interval '1 hour'";
+        const auto busiestMinute = [&](const std::string& rows) {
+            return std::stoi(sql("select max(n) from (select sum(r.times) as n from (" + rows
+                                 + ") r (at, times) where r.at" + lastHour
+                                 + " group by date_trunc('minute', r.at)) m"));
+        };
+        QVERIFY(busiestMinute("select created_at, 1 from tekil.payment") > 200);
+        QVERIFY(busiestMinute(
+                    "select at, (facts ->> 'times')::int from tekil.key_event where kind in ('duplicate', 'replay')")
+                > 200);
+        QCOMPARE(sql("select count(*) > 30 and bool_or(p.status = 'Failed') and bool_or(p.status = 'Completed')"
+                     " and bool_and(exists (select from tekil.key_event e where e.operation_id = p.operation_id"
+                     " and e.kind = 'inquiry' and e.at > a.cleared_at))"
+                     " from tekil.alarm a join tekil.payment p on p.created_at between a.began_at and a.cleared_at"
+                     " join tekil.provider v on v.provider_id = p.provider_id and v.name = a.subject"
+                     " join tekil.payment_state_change c on c.operation_id = p.operation_id and c.to_status = 'Unknown'"
+                     " where a.kind = 'provider' and a.began_at"
+                     + lastHour),
+                 "t");
+    }
+
+    void theLastHoursSamplesAgreeWithItsRecords_data()
+    {
+        QTest::addColumn<int>("step");
+        for (const int step : {1, 10, 60, 300})
+            QTest::addRow("%d s", step) << step;
+    }
+    void theLastHoursSamplesAgreeWithItsRecords()
+    {
+        QFETCH(int, step);
+        const std::string since = "date_bin('5 min', " + kSeededAt + " - interval '1 hour', 'epoch')";
+        const std::string bucket = "date_bin('" + std::to_string(step) + " s', at, 'epoch')";
+        const std::string counted = sql(
+            "select string_agg(concat_ws(' ', at, requests, duplicates), ',' order by at) from (select " + bucket
+            + " as at, sum(n) as requests, sum(n * repeats) as duplicates from (select created_at as at, 1 as n, 0 as "
+              "repeats"
+              " from tekil.payment union all select at, coalesce((facts ->> 'times')::int, 1), (kind <> 'refused')::int"
+              " from tekil.key_event where kind in ('duplicate', 'replay', 'mismatch', 'refused')) r where at >= "
+            + since + " group by 1) b");
+        QVERIFY(!counted.empty());
+        QCOMPARE(
+            sql("select string_agg(concat_ws(' ', at, requests, duplicates), ',' order by at) from tekil.metric_sample"
+                " where scope = 'all' and requests > 0 and step_seconds = "
+                + std::to_string(step) + " and at >= " + since),
+            counted);
+    }
+
+    void theMonthHasAPaydayAStormAndAStoppedRelay()
+    {
+        QCOMPARE(sql("select concat_ws(' ', max(tps) > 8 * percentile_disc(0.5) within group (order by tps),"
+                     " max(peak_duplicate_ratio) > 50, max(outbox_backlog) > 1000)"
+                     " from console.metric_series(now() - interval '30 days', now() - interval '1 day', 'all')"),
+                 "t t t");
+    }
+
+    void aKeysEventsAreStoredInTheOrderOfTheirTimes()
+    {
+        QCOMPARE(
+            sql("select count(*) from (select at < lag(at) over (partition by operation_id order by event_id) as early"
+                " from tekil.key_history where at > now() - interval '2 hours') e where early"),
+            "0");
+    }
+
+    void theExamplePaymentWasRetriedAndChargedOnce()
+    {
+        QCOMPARE(
+            sql("select string_agg(h.kind || coalesce(' ' || (h.facts ->> 'times'), ''), ', ' order by h.at, "
+                "h.event_id)"
+                " from tekil.payment p join tekil.key_history h using (operation_id) where p.invoice_id = '45982'"),
+            "claimed, accepted, attempt, no_answer, duplicate 2, inquiry, replay 1, mismatch 1");
+        QCOMPARE(sql("select string_agg(p.status || ' ' || l.kind, ',') from tekil.payment p"
+                     " join tekil.settlement_line l on l.payment_id = p.operation_id where p.invoice_id = '45982'"),
+                 "Completed sale");
+    }
+
+    void theExampleAccountHasEveryKindOfMovement()
+    {
+        const std::string account = sql("select account_id from tekil.payment where invoice_id = '45982'");
+        QCOMPARE(
+            sql("select string_agg(distinct source || ' ' || coalesce(stage, status), ', ') from tekil.payment where "
+                + account + " in (account_id, collection_account_id)"),
+            "account Authorized, account Canceled, account Completed, account Unknown, top_up Completed");
+        QCOMPARE(sql("select sum(refunded_minor) from tekil.payment where account_id = " + account), "15000");
+        QCOMPARE(sql("select reserved_minor from tekil.account_balance where account_id = " + account), "127870");
+        QCOMPARE(sql("select min(posted) > 0 from (select sum(amount_minor) over (order by posted_at) as posted"
+                     " from tekil.ledger_entry where account_id = "
+                     + account + ") e"),
+                 "t");
     }
 
     void everyChartRangeIsFilled()
@@ -170,13 +308,29 @@ private Q_SLOTS:
             }
     }
 
+    void theEngineContinuesTheChartsAndRaisesNoAlarm()
+    {
+        startEngine();
+        const std::string start = "(select max(started_at) from tekil.engine_instance)";
+        QTRY_COMPARE(sql("select count(*) from tekil.metric_task where task in ('conditions', 'thresholds', 'rollup')"
+                         " and ran_at > "
+                         + start + " + interval '6 seconds'"),
+                     "3");
+        QCOMPARE(sql("select string_agg(kind || ' ' || subject, ', ') from tekil.alarm where raised_at > " + kSeededAt),
+                 "");
+        QCOMPARE(sql("select count(*) from generate_series(" + kSeededAt + " - interval '1 hour', " + start
+                     + " - interval '1 second', '1 second') t where not exists (select from tekil.metric_sample s where"
+                       " (s.step_seconds, s.scope, s.at) = (1, 'all', t) and s.unknown_payments is not null)"),
+                 "0");
+    }
+
     void aSecondStartSeedsNothing()
     {
+        stopEngine();
         const std::string counts
             = "select (select count(*) from tekil.payment) || ' ' || (select count(*) from tekil.account)"
               " || ' ' || (select count(*) from tekil.ledger_entry)";
         const std::string before = sql(counts);
-        m_demo.reset();
         openDemo();
         QCOMPARE(sql(counts), before);
     }
@@ -195,44 +349,40 @@ private Q_SLOTS:
         QCOMPARE(sql(canPay), "t");
     }
 
-    void oldPaymentsCanBeReleasedAndRefunded()
-    {
-        const std::string start = sql("select now()");
-        const std::string stillUnknown
-            = "select count(*) from tekil.payment where status = 'Unknown' and created_at < '" + start + "'";
-        const int unknown = std::stoi(sql(stillUnknown));
-        m_engine = Engine::start({"--workspace", path(), "--listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"},
-                                 {}, m_directory.filePath(QStringLiteral("tekild.log")).toStdString());
-        QVERIFY(m_engine && m_demo->startTraffic("http://127.0.0.1:" + std::to_string(m_engine->port())).ok());
-
-        const std::string oldest = sql(
-            "select operation_id from tekil.payment where status = 'Unknown' order by created_at limit 1");
-        requestAndApprove("resolve_not_charged", oldest, "null",
-                          R"({"kind": "provider_statement", "text": "Not received."})");
-        requestAndApprove("reverse_payment",
-                          sql("select operation_id from tekil.payment where status = 'Completed' and refunded_minor = 0"
-                              " order by created_at limit 1"),
-                          "100", "{}");
-        const std::string released = sql("select now()");
-        QTRY_COMPARE(
-            sql("select count(distinct provider_id) from tekil.settlement_file where imported_at > '" + released + "'"),
-            "2");
-        QCOMPARE(std::stoi(sql(stillUnknown)), unknown - 1);
-        QCOMPARE(sql("select count(*) from tekil.reconciliation_case where opened_at > '" + start + "'"), "0");
-        std::ifstream books(path() + "/demo-old-bank-books");
-        QVERIFY(books.good());
-        for (std::string line; std::getline(books, line);)
-            QVERIFY(line.find(oldest) == std::string::npos);
-    }
-
     void thePendingRequestsCanStillBeApproved()
     {
+        startEngine();
+        awaitFilesOfBothBanks();
         for (const std::string kind : {"apply_settlement", "book_difference", "reverse_payment"})
             approve(
                 sql("select request_id from tekil.action_request where state = 'pending' and kind = '" + kind + "'"));
         QTRY_COMPARE(sql("select count(*) from tekil.payment where status = 'Unknown' and created_at < now() - "
                          "interval '10 minutes'"),
                      "1");
+    }
+
+    void oldPaymentsCanBeReleasedAndRefunded()
+    {
+        const std::string start = sql("select " + kSeededAt);
+        const std::string stillUnknown
+            = "select count(*) from tekil.payment where status = 'Unknown' and created_at < '" + start + "'";
+        const int unknown = std::stoi(sql(stillUnknown));
+
+        // The held file does not cover it.
+        const std::string unsent = sql("select operation_id from tekil.payment where invoice_id = '45987'");
+        requestAndApprove("resolve_not_charged", unsent, "null",
+                          R"({"kind": "provider_statement", "text": "Not received."})");
+        requestAndApprove("reverse_payment",
+                          sql("select operation_id from tekil.payment where status = 'Completed' and refunded_minor = 0"
+                              " order by created_at limit 1"),
+                          "100", "{}");
+        awaitFilesOfBothBanks();
+        QCOMPARE(std::stoi(sql(stillUnknown)), unknown - 1);
+        QCOMPARE(sql("select count(*) from tekil.reconciliation_case where opened_at > '" + start + "'"), "0");
+        std::ifstream books(path() + "/demo-old-bank-books");
+        QVERIFY(books.good());
+        for (std::string line; std::getline(books, line);)
+            QVERIFY(line.find(unsent) == std::string::npos);
     }
 
     void theLedgerHolds() { QCOMPARE(problems(), ""); }

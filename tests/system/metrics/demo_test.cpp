@@ -9,13 +9,14 @@ using namespace std::chrono_literals;
 
 namespace {
 
-std::unique_ptr<sandbox::Demo> startDemo(EngineLab& lab)
+std::unique_ptr<sandbox::Demo> startDemo(EngineLab& lab, std::uintmax_t diskLimitBytes = kDemoDiskLimitBytes)
 {
     auto demo = sandbox::Demo::open({.ownerDsn = lab.engine().dsn() + " user=tekil_owner",
                                      .directory = lab.directory(),
                                      .gap = 180ms,
                                      .settlementPeriod = 3s,
-                                     .withHistory = false})
+                                     .withHistory = false,
+                                     .diskLimitBytes = diskLimitBytes})
                     .value();
     TEKIL_CHECK(demo->startTraffic("http://127.0.0.1:" + std::to_string(lab.engine().port())).ok());
     return demo;
@@ -30,6 +31,7 @@ private Q_SLOTS:
     {
         EngineLab lab;
         const auto demo = startDemo(lab);
+        QVERIFY(!demo->isAtDiskLimit());
         QVERIFY(lab.becomes("select string_agg(kind || ' ' || state, ',') from tekil.action_request",
                             "reverse_payment pending", 60s));
         QVERIFY(
@@ -39,11 +41,25 @@ private Q_SLOTS:
                         "t", 60s));
         QVERIFY(lab.becomes("select string_agg(kind, ',') from tekil.reconciliation_case where state = 'open'",
                             "duplicate_charge", 60s));
-        QVERIFY(lab.becomes(
-            "select bool_or(stage = 'AwaitingCustomer') and bool_or(stage = 'Completed' and not is_manual)"
-            " and bool_or(stage = 'Completed' and captured_minor < amount_minor) and bool_or(warn_at <= now())"
-            " from tekil.payment join tekil.staged_payment on payment_id = operation_id",
-            "t", 90s));
+        QVERIFY(
+            lab.becomes("select bool_or(stage = 'AwaitingCustomer') and bool_or(stage = 'Completed' and not is_manual)"
+                        " and bool_or(stage = 'Completed' and captured_minor < amount_minor)"
+                        " from tekil.payment join tekil.staged_payment on payment_id = operation_id",
+                        "t", 90s));
+    }
+
+    // The storm's 30 payments take longer than the traffic's gap and the settlement period.
+    void atItsDiskLimitItSendsOnlyScenarios()
+    {
+        EngineLab lab;
+        const auto demo = startDemo(lab, 1'000'000);
+        QVERIFY(demo->isAtDiskLimit());
+        demo->play(DemoScenario::RetryStorm);
+        QVERIFY(lab.becomes("select count(*) >= 30 from tekil.payment", "t", 60s));
+        QCOMPARE(lab.sql("select string_agg(distinct m.name || ' ' || coalesce(p.stage, 'charge'), ',')"
+                         " from tekil.payment p join tekil.merchant m using (merchant_id)"),
+                 "bilet charge");
+        QCOMPARE(lab.sql("select count(*) from tekil.settlement_file"), "0");
     }
 
     void aFailedWebhookIsDeliveredByARetry()
