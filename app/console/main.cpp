@@ -116,7 +116,7 @@ int runDesk(const Options& options, const sigset_t& signals)
     const console::DisplayLossGuard guard([&engine] { engine.reset(); }); // drains, and closes the workspace
 
     ui::DeskOptions desk{placeOf(options, directory), QString::fromStdString(options.login),
-                         QString::fromStdString(options.open)};
+                         QString::fromStdString(options.open), ui::makeKeyHistory};
     if (desk.login.isEmpty())
         desk.login = ui::loginIn(desk.place.conninfo);
     ui::Desk shown(desk, engine.get(), ui::allPages());
@@ -125,8 +125,8 @@ int runDesk(const Options& options, const sigset_t& signals)
     QObject::connect(&ui::AlarmNotifier::instance(), &ui::AlarmNotifier::raised, &shown, &console::notifyDesktop);
     ui::MainWindow* window = shown.openWindow();
     ui::fitToScreen(window);
-    if (options.demo && options.login.empty())
-        window->enterDemo();
+    if (options.demo)
+        window->enterDemo(options.login.empty());
     if (engine)
         engine->start();
     const int code = QApplication::exec();

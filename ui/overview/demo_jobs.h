@@ -1,6 +1,7 @@
-// In the demo, points a newcomer to the console's three jobs, until it is dismissed.
+// In the demo, opens an example of each of the console's three jobs in its role, until it is dismissed.
 #pragma once
 
+#include "ui/db/list_query.h"
 #include "ui/widgets/inputs/controls.h"
 
 namespace tekil::ui::overview {
@@ -15,6 +16,8 @@ Q_SIGNALS:
     void pageWanted(const QString& pageId);
 
 private:
+    Button* makeJob(const QString& role, const QString& pageId, const sql::Statement& example);
+
     Label* m_lead;
     QVector<Button*> m_jobs;
     IconButton* m_dismiss;

@@ -17,6 +17,7 @@
 #include "ui/payments/payments_page.h"
 #include "ui/reconciliation/reconciliation_page.h"
 #include "ui/record/record_page.h"
+#include "ui/records/history/key_history_view.h"
 #include "ui/reports/reports_page.h"
 #include "ui/setup/setup_page.h"
 #include "ui/transactions/disputes_page.h"
@@ -50,6 +51,12 @@ QVector<MakePage> allPages()
             pageMaker<messages::MessagesPage>(),
             pageMaker<setup::SetupPage>(),
             audit::makeAuditPage};
+}
+
+KeyHistory makeKeyHistory(Session& session)
+{
+    auto* view = new history::KeyHistoryView(session);
+    return {view, [view](const QString& operationId) { view->follow(operationId); }};
 }
 
 } // namespace tekil::ui

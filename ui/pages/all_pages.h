@@ -2,9 +2,11 @@
 #pragma once
 
 #include "ui/shell/desk_page.h"
+#include "ui/shell/setup/key_history.h"
 
 namespace tekil::ui {
 
 QVector<MakePage> allPages();
+KeyHistory makeKeyHistory(Session& session); // for Try a payment
 
 } // namespace tekil::ui

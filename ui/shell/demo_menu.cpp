@@ -7,11 +7,14 @@
 #include <QBoxLayout>
 #include <QMenu>
 
+#include <algorithm>
+
 namespace tekil::ui {
 
 using namespace Qt::Literals::StringLiterals;
 
-DemoMenu::DemoMenu(EmbeddedEngine* engine, QWidget* parent) : Button({}, parent), m_engine(engine)
+DemoMenu::DemoMenu(EmbeddedEngine* engine, Session* session, MakeKeyHistory makeKeyHistory, QWidget* parent)
+    : Button({}, parent), m_engine(engine), m_session(session), m_makeKeyHistory(std::move(makeKeyHistory))
 {
     setLineIcon(Icon::Play);
     setMenu(new QMenu(this));
@@ -22,9 +25,10 @@ DemoMenu::DemoMenu(EmbeddedEngine* engine, QWidget* parent) : Button({}, parent)
 
 void DemoMenu::fill()
 {
-    setText(tr("Demo"));
+    const EngineStatus status = m_engine->status();
+    setText(status.isDemoAtDiskLimit ? tr("Demo: traffic stopped") : tr("Demo"));
     menu()->clear();
-    const bool running = m_engine->status().phase == EngineStatus::Phase::Running;
+    const bool running = status.phase == EngineStatus::Phase::Running;
     const auto add = [this, running](const QString& text, DemoScenario scenario, const QString& pageId,
                                      const QString& filter) {
         QAction* action = menu()->addAction(text, this, [this, scenario, pageId, filter] {
@@ -43,24 +47,34 @@ void DemoMenu::fill()
                                        .arg(kDemoRelayPause.count())
                                  : tr("This console is not running the demo's engine");
     menu()->addAction(note)->setEnabled(false);
+    if (status.isDemoAtDiskLimit)
+        menu()
+            ->addAction(tr("The workspace has reached %1 GB, or its disk is almost full")
+                            .arg(kDemoDiskLimitBytes / 1'000'000'000))
+            ->setEnabled(false);
     menu()->addSeparator();
     menu()->addAction(tr("Try a payment…"), this, &DemoMenu::tryPayment)->setEnabled(running);
 }
 
 void DemoMenu::tryPayment()
 {
-    auto* dialog = new FormDialog(this, 720);
+    auto* dialog = new FormDialog(this, std::min(1180, (window()->width() * 100 / px(100)) - 32));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setHeading(tr("Try a payment"),
                        tr("Sent as the merchant shop, to the simulated bank. No real money moves."));
-    auto* payment = new TryPayment(m_engine, m_engine->demoApiKey(), u"TRY"_s, true);
-    dialog->body()->addWidget(payment);
-    dialog->body()->addStretch(1);
-    dialog->setSteadyHeight(460);
+    auto* payment = new TryPayment(m_engine, m_engine->demoApiKey(), u"TRY"_s, TryPayment::Provider::Demo,
+                                   m_makeKeyHistory ? m_makeKeyHistory(*m_session) : KeyHistory());
+    dialog->body()->setAlignment({});
+    dialog->body()->addWidget(payment, 1);
+    dialog->setSteadyHeight(860);
     dialog->actButton()->hide();
     dialog->cancelButton()->setText(tr("Close"));
-    connect(payment, &TryPayment::grown, dialog, &FormDialog::grow);
+    connect(payment, &TryPayment::recordWanted, this, [this, dialog](const QString& operationId) {
+        dialog->accept();
+        Q_EMIT recordWanted(operationId);
+    });
     dialog->open();
+    payment->setFocus();
 }
 
 } // namespace tekil::ui

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/shell/embedded_engine.h"
+#include "ui/shell/setup/key_history.h"
 #include "ui/widgets/inputs/controls.h"
 
 namespace tekil::ui {
@@ -9,16 +10,19 @@ namespace tekil::ui {
 class DemoMenu : public Button {
     Q_OBJECT
 public:
-    explicit DemoMenu(EmbeddedEngine* engine, QWidget* parent = nullptr);
+    DemoMenu(EmbeddedEngine* engine, Session* session, MakeKeyHistory makeKeyHistory, QWidget* parent = nullptr);
 
 Q_SIGNALS:
     void pageWanted(const QString& pageId, const QString& filter);
+    void recordWanted(const QString& operationId);
 
 private:
     void fill();
     void tryPayment();
 
     EmbeddedEngine* m_engine;
+    Session* m_session;
+    MakeKeyHistory m_makeKeyHistory;
 };
 
 } // namespace tekil::ui

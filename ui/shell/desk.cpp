@@ -59,6 +59,7 @@ MainWindow* Desk::openWindow()
 {
     const bool first = m_windows.isEmpty();
     auto* window = new MainWindow(m_options.place, first ? m_options.login : QString(), m_engine, m_pages);
+    window->setKeyHistoryMaker(m_options.makeKeyHistory);
     if (first)
         window->openWhenSignedIn(m_options.open);
     m_windows.insert(window);

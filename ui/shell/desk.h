@@ -11,6 +11,7 @@ struct DeskOptions {
     SignInPlace place;
     QString login;
     QString open; // a record to open after the first sign-in
+    MakeKeyHistory makeKeyHistory = {};
 };
 
 class Desk : public QObject {

@@ -2,6 +2,7 @@
 // local workspace there is none.
 #pragma once
 
+#include "core/base/demo_progress.h"
 #include "core/base/demo_scenario.h"
 
 #include <QJsonArray>
@@ -10,6 +11,7 @@
 #include <QString>
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 
 namespace tekil::ui {
@@ -43,6 +45,8 @@ struct EngineStatus {
     std::int64_t recoveringUnknown = 0;
     std::optional<WorkspaceSettings> settings;
     bool needsSetup = false; // the database has no operator
+    std::optional<DemoProgress> seeding; // once the demo has begun to fill the database
+    bool isDemoAtDiskLimit = false; // its traffic has stopped
     std::uint64_t inFlight = 0;
     std::uint64_t requestsLastMinute = 0;
 };
@@ -50,6 +54,12 @@ struct EngineStatus {
 struct MerchantRequest {
     QString apiKey, idempotencyKey, path;
     QString body; // empty: a GET
+};
+
+struct MerchantResponse {
+    int status = 0; // 0: there is none, and the body says why
+    QString body;
+    bool isReplay = false;
 };
 
 class EmbeddedEngine : public QObject {
@@ -69,14 +79,22 @@ public:
     virtual bool applySettings(const WorkspaceSettings& /*settings*/) { return false; }
     // Calls tekil.first_setup as the workspace's owner; setupAnswered follows.
     virtual void firstSetup(const QJsonArray& /*changes*/, bool /*onlyCheck*/) {}
-    // Sends one request to the merchant API; responded follows.
-    virtual void sendRequest(const MerchantRequest& /*request*/) {}
+    // These two call `then` on this thread, unless `context` is gone.
+    // Sends the requests to the merchant API at the same time, and each only once. The responses are in their order.
+    virtual void sendRequests(const QVector<MerchantRequest>& /*requests*/, QObject* /*context*/,
+                              std::function<void(const QVector<MerchantResponse>&)> /*then*/)
+    {
+    }
+    // Opens a lira account that the merchant of demoApiKey() may debit. `then` gets its number, or nothing.
+    virtual void openDemoAccount(qint64 /*balanceMinor*/, QObject* /*context*/,
+                                 std::function<void(std::optional<qint64>)> /*then*/)
+    {
+    }
     virtual QString demoApiKey() const { return {}; } // of a merchant of the running demo
 
 Q_SIGNALS:
     void changed();
     void setupAnswered(const QJsonObject& answer); // only "message" if the database could not be asked
-    void responded(const QString& idempotencyKey, int status, const QString& body); // status 0: no response
 };
 
 } // namespace tekil::ui

@@ -4,6 +4,7 @@
 #include "core/base/clock.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/demo_menu.h"
+#include "ui/shell/demo_start_page.h"
 #include "ui/shell/desk_page.h"
 #include "ui/shell/find_box.h"
 #include "ui/shell/help_window.h"
@@ -60,6 +61,7 @@ MainWindow::MainWindow(const SignInPlace& place, const QString& login, EmbeddedE
     m_stack->addWidget(m_signIn);
     connect(m_signIn, &SignInPage::signedIn, this, &MainWindow::enter);
     connect(m_signIn, &SignInPage::signOutWanted, this, &MainWindow::leave);
+    connect(m_signIn, &SignInPage::needsAttention, this, &MainWindow::leaveDemoStart);
     if (engine)
         connect(engine, &EmbeddedEngine::changed, this, &MainWindow::onEngine);
     connect(m_signIn, &SignInPage::setupWanted, this, &MainWindow::showFirstRun);
@@ -91,13 +93,63 @@ QString MainWindow::placeName() const
     return m_session ? m_session->facts().database : tr("local workspace");
 }
 
-void MainWindow::enterDemo()
+void MainWindow::enterDemo(bool signsIn)
 {
-    m_firstPage = u"overview"_s;
-    connect(m_engine, &EmbeddedEngine::changed, this, [this] {
-        if (!m_session && !m_firstPage.isEmpty() && m_engine->status().phase == EngineStatus::Phase::Running)
-            m_signIn->signInAsDemoUser(u"operations"_s);
+    if (signsIn)
+        m_firstPage = u"overview"_s;
+    showDemoStart();
+    m_demoStart->showStatus(m_engine->status());
+    const auto following = connect(m_engine, &EmbeddedEngine::changed, this, [=, this] { followDemoStart(signsIn); });
+    connect(m_signIn, &SignInPage::signedIn, this, [following] { disconnect(following); }, Qt::SingleShotConnection);
+}
+
+void MainWindow::showDemoStart()
+{
+    m_demoStart = new DemoStartPage;
+    m_stack->addWidget(m_demoStart);
+    m_stack->setCurrentWidget(m_demoStart);
+}
+
+// The sign-in form explains a failure, and an engine that runs in another process.
+void MainWindow::followDemoStart(bool signsIn)
+{
+    using enum EngineStatus::Phase;
+    const EngineStatus status = m_engine->status();
+    if (m_demoStart)
+        m_demoStart->showStatus(status);
+    if (status.phase == Running && signsIn && !m_signIn->demoLogin(u"operations"_s).isEmpty())
+        m_signIn->signInAsDemoUser(u"operations"_s);
+    else if (status.phase == Running || status.phase == Joined || status.phase == Failed)
+        leaveDemoStart();
+}
+
+void MainWindow::leaveDemoStart()
+{
+    if (!m_demoStart)
+        return;
+    if (m_stack->currentWidget() == m_demoStart)
+        m_stack->setCurrentWidget(m_signIn);
+    m_afterSignIn = {};
+    std::exchange(m_demoStart, nullptr)->deleteLater();
+}
+
+// Later, because the caller is part of the frame that goes.
+bool MainWindow::switchToDemoUser(const QString& role, const QString& pageId, std::function<void()> then)
+{
+    const QString login = m_signIn->demoLogin(role);
+    if (login.isEmpty() || m_session->facts().role == role)
+        return false;
+    QTimer::singleShot(0, this, [this, role, login, pageId, then = std::move(then)] {
+        if (!m_page || m_locked)
+            return;
+        leave();
+        showDemoStart();
+        m_demoStart->showSignIn(login);
+        m_firstPage = pageId;
+        m_afterSignIn = then;
+        m_signIn->signInAsDemoUser(role);
     });
+    return true;
 }
 
 void MainWindow::onEngine()
@@ -115,7 +167,7 @@ void MainWindow::onEngine()
 void MainWindow::showFirstRun()
 {
     m_offersFirstRun = false;
-    auto* page = new FirstRunPage(m_engine);
+    auto* page = new FirstRunPage(m_engine, m_makeKeyHistory);
     m_stack->addWidget(page);
     m_stack->setCurrentWidget(page);
     connect(page, &FirstRunPage::finished, this,
@@ -198,6 +250,9 @@ void MainWindow::begin()
     showStanding();
     if (!m_openFirst.isEmpty())
         openRecord(u"record"_s, std::exchange(m_openFirst, {}));
+    if (m_afterSignIn)
+        m_afterSignIn();
+    leaveDemoStart();
 }
 
 void MainWindow::lock()
@@ -268,8 +323,9 @@ QWidget* MainWindow::buildFrame()
     m_top = new TopBar(m_session.get(), m_signIn->place().environment, placeName(), frame);
     column->addWidget(m_top);
     if (m_engine && m_engine->isDemo() && m_signIn->place().environment == Environment::Demo) {
-        auto* demo = new DemoMenu(m_engine);
+        auto* demo = new DemoMenu(m_engine, m_session.get(), m_makeKeyHistory);
         m_top->addTool(demo);
+        connect(demo, &DemoMenu::recordWanted, this, [this](const QString& id) { openRecord(u"record"_s, id); });
         connect(demo, &DemoMenu::pageWanted, this, [this](const QString& pageId, const QString& filter) {
             lead(pageId, [filter](DeskPage* page) { page->showFiltered(filter); });
         });

@@ -8,6 +8,7 @@
 #include "ui/shell/idle_watch.h"
 #include "ui/shell/news_band.h"
 #include "ui/shell/rail_entries.h"
+#include "ui/shell/setup/key_history.h"
 #include "ui/shell/sign_in_page.h"
 #include "ui/shell/standing_bands.h"
 #include "ui/shell/top_bar.h"
@@ -24,6 +25,8 @@
 class QMenu;
 
 namespace tekil::ui {
+
+class DemoStartPage;
 
 class MainWindow : public QWidget {
     Q_OBJECT
@@ -54,8 +57,13 @@ public:
     void changePassword();
     bool isLocked() const { return m_locked; }
     IdleWatch* idleWatch() const { return m_idle; }
-    // Signs in as the demo's operations user once the engine runs, and opens the Overview.
-    void enterDemo();
+    // Shows the demo's progress until its engine runs. Then it signs in as its operations user and opens the Overview,
+    // or else shows the sign-in form.
+    void enterDemo(bool signsIn = true);
+    // Signs in as the demo's user with this role, shows the page and calls `then`. False, and nothing happens, if the
+    // operator has that role already or there is no such user.
+    bool switchToDemoUser(const QString& role, const QString& pageId, std::function<void()> then);
+    void setKeyHistoryMaker(MakeKeyHistory make) { m_makeKeyHistory = std::move(make); } // for Try a payment
     void openWhenSignedIn(const QString& recordId) { m_openFirst = recordId; }
 
 Q_SIGNALS:
@@ -78,6 +86,9 @@ private:
 
     void onEngine();
     void showFirstRun();
+    void showDemoStart();
+    void followDemoStart(bool signsIn);
+    void leaveDemoStart();
     void enter(Session* session);
     void makePage(int index);
     void connectSearch();
@@ -140,6 +151,9 @@ private:
     QPointer<QSplitter> m_split;
     QPointer<AlarmStrip> m_alarms;
     QString m_firstPage; // overrides the role's landing page, once
+    std::function<void()> m_afterSignIn;
+    QPointer<DemoStartPage> m_demoStart;
+    MakeKeyHistory m_makeKeyHistory;
     QPointer<StatusLine> m_status;
     QVector<Step> m_back, m_forward;
     IdleWatch* m_idle;

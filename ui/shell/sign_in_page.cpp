@@ -16,6 +16,8 @@
 #include <QSettings>
 #include <QTimer>
 
+#include <algorithm>
+
 namespace tekil::ui {
 
 using namespace Qt::Literals::StringLiterals;
@@ -400,10 +402,18 @@ void SignInPage::showLocked()
     m_band->show();
 }
 
+QString SignInPage::demoLogin(const QString& role) const
+{
+    const QVector<DemoPerson> people = readPeople();
+    const auto found = std::ranges::find(people, role, &DemoPerson::role);
+    return found == people.end() ? QString() : found->login;
+}
+
+// The page is disabled while the window builds the pages of a sign-in that has succeeded.
 void SignInPage::signInAsDemoUser(const QString& role)
 {
     for (const DemoPerson& person : readPeople())
-        if (person.role == role && !m_session)
+        if (person.role == role && !m_session && isEnabled())
             signIn(person.login, person.password);
 }
 
@@ -531,6 +541,7 @@ void SignInPage::stop(const QString& sentence, const QString& whatToDo)
     m_band->setText(sentence, whatToDo);
     m_band->setToolTip(whatToDo);
     m_band->show();
+    Q_EMIT needsAttention();
 }
 
 // A server that was named on the command line is saved too, so that the operator can switch back to it.
@@ -578,6 +589,7 @@ void SignInPage::onSessionState()
         m_band->show();
         m_signIn->setEnabled(true);
         m_signIn->setText(tr("Retry now"));
+        Q_EMIT needsAttention();
         return;
     case ConnectionState::Kind::WrongSchema:
         return stop(tr("The console and database versions are incompatible."),

@@ -38,6 +38,7 @@ public:
     QString message() const;
     void clearPassword();
     void signIn(const QString& login, const QString& password);
+    QString demoLogin(const QString& role) const; // empty outside a demo workspace
     void signInAsDemoUser(const QString& role); // does nothing outside a demo workspace
     // The page stands over the work of this person, who may come back to it or sign out; empty: it does not.
     void setLocked(const QString& login);
@@ -55,6 +56,7 @@ public:
 
 Q_SIGNALS:
     void signedIn(tekil::ui::Session* session); // the receiver owns it
+    void needsAttention(); // it shows why a sign-in has not succeeded
     void signOutWanted();
     void setupWanted();
 

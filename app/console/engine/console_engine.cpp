@@ -65,6 +65,7 @@ ConsoleEngine::ConsoleEngine(std::filesystem::path directory, bool demo, ListenO
     m_status.settings = readSettings(m_directory);
     connect(&m_second, &QTimer::timeout, this, &ConsoleEngine::count);
     connect(&m_second, &QTimer::timeout, this, &ConsoleEngine::takeOverIfAlone);
+    connect(&m_second, &QTimer::timeout, this, &ConsoleEngine::followDiskLimit);
 }
 
 ConsoleEngine::~ConsoleEngine()
@@ -81,9 +82,14 @@ void ConsoleEngine::start()
 }
 
 // Between Running and drain() no other thread changes m_engine or m_demonstration.
+sandbox::Demo* ConsoleEngine::runningDemo() const
+{
+    return !m_draining && status().phase == ui::EngineStatus::Phase::Running ? m_demonstration.get() : nullptr;
+}
+
 void ConsoleEngine::playDemo(DemoScenario scenario)
 {
-    if (m_draining || status().phase != ui::EngineStatus::Phase::Running || !m_demonstration)
+    if (!runningDemo())
         return;
     if (scenario == DemoScenario::RelayStopped)
         m_engine->pauseRelay(kDemoRelayPause);
@@ -152,26 +158,58 @@ void ConsoleEngine::firstSetup(const QJsonArray& changes, bool onlyCheck)
     });
 }
 
-void ConsoleEngine::sendRequest(const ui::MerchantRequest& request)
+void ConsoleEngine::deliver(const QPointer<QObject>& context, std::function<void()> call)
+{
+    QMetaObject::invokeMethod(
+        this,
+        [context, call = std::move(call)] {
+            if (context)
+                call();
+        },
+        Qt::QueuedConnection);
+}
+
+void ConsoleEngine::sendRequests(const QVector<ui::MerchantRequest>& requests, QObject* context,
+                                 std::function<void(const QVector<ui::MerchantResponse>&)> then)
 {
     if (m_draining)
         return;
-    const TestPayment payment{status().httpUrl.toStdString(), request.apiKey.toStdString(),
-                              request.idempotencyKey.toStdString(), request.path.toStdString(),
-                              request.body.toStdString()};
-    runOnThread([this, payment, key = request.idempotencyKey] {
-        const std::pair<int, std::string> response = sendTestPayment(payment);
-        QMetaObject::invokeMethod(
-            this,
-            [this, key, response] { Q_EMIT responded(key, response.first, QString::fromStdString(response.second)); },
-            Qt::QueuedConnection);
+    runOnThread([this, requests, url = status().httpUrl.toStdString(), context = QPointer(context), then] {
+        deliver(context, [then, responses = sendToEngine(url, requests)] { then(responses); });
+    });
+}
+
+// The demo is closed on the same thread, and so only afterwards.
+void ConsoleEngine::openDemoAccount(qint64 balanceMinor, QObject* context,
+                                    std::function<void(std::optional<qint64>)> then)
+{
+    const sandbox::Demo* demo = runningDemo();
+    if (!demo)
+        return then(std::nullopt);
+    runOnThread([this, demo, balanceMinor, context = QPointer(context), then] {
+        const Result<std::int64_t> opened = demo->openAccount(balanceMinor);
+        if (!opened)
+            spdlog::warn("cannot open a demo account: {}", opened.error().detail);
+        deliver(context, [then, id = opened ? std::optional<qint64>(*opened) : std::nullopt] { then(id); });
     });
 }
 
 QString ConsoleEngine::demoApiKey() const
 {
-    const bool isRunning = !m_draining && status().phase == ui::EngineStatus::Phase::Running && m_demonstration;
-    return isRunning ? QString::fromStdString(m_demonstration->apiKey()) : QString();
+    const sandbox::Demo* demo = runningDemo();
+    return demo ? QString::fromStdString(demo->apiKey()) : QString();
+}
+
+void ConsoleEngine::followDiskLimit()
+{
+    if (const sandbox::Demo* demo = runningDemo(); demo && demo->isAtDiskLimit() != status().isDemoAtDiskLimit)
+        set([](ui::EngineStatus& now) { now.isDemoAtDiskLimit = !now.isDemoAtDiskLimit; });
+}
+
+void ConsoleEngine::showSeeding(DemoProgress progress)
+{
+    if (const std::optional<DemoProgress> shown = status().seeding; !shown || shown->percent != progress.percent)
+        set([progress](ui::EngineStatus& now) { now.seeding = progress; });
 }
 
 // Reads whether the guided setup is still needed, and starts the simulated bank if a provider uses it.
@@ -346,8 +384,9 @@ bool ConsoleEngine::openDemo()
 {
     if (!m_demo || m_demonstration)
         return true;
-    auto opened = sandbox::Demo::open(
-        {.ownerDsn = m_workspace->dsn("tekil_owner"), .directory = m_workspace->directory()});
+    auto opened = sandbox::Demo::open({.ownerDsn = m_workspace->dsn("tekil_owner"),
+                                       .directory = m_workspace->directory(),
+                                       .onProgress = [this](DemoProgress progress) { showSeeding(progress); }});
     if (!opened) {
         fail(opened.error());
         return false;

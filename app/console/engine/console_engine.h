@@ -9,6 +9,7 @@
 #include "core/workspace/workspace.h"
 #include "ui/shell/embedded_engine.h"
 
+#include <QPointer>
 #include <QTimer>
 
 #include <deque>
@@ -39,7 +40,10 @@ public:
     void drain() override;
     bool applySettings(const ui::WorkspaceSettings& settings) override;
     void firstSetup(const QJsonArray& changes, bool onlyCheck) override;
-    void sendRequest(const ui::MerchantRequest& request) override;
+    void sendRequests(const QVector<ui::MerchantRequest>& requests, QObject* context,
+                      std::function<void(const QVector<ui::MerchantResponse>&)> then) override;
+    void openDemoAccount(qint64 balanceMinor, QObject* context,
+                         std::function<void(std::optional<qint64>)> then) override;
     QString demoApiKey() const override;
 
 private:
@@ -57,6 +61,10 @@ private:
     void set(const std::function<void(ui::EngineStatus&)>& change);
     void fail(const Error& error);
     void count();
+    sandbox::Demo* runningDemo() const; // on the window's thread; null if none runs
+    void followDiskLimit();
+    void showSeeding(DemoProgress progress);
+    void deliver(const QPointer<QObject>& context, std::function<void()> call); // from the thread
 
     const std::filesystem::path m_directory;
     const bool m_demo;

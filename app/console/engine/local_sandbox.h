@@ -3,6 +3,7 @@
 
 #include "core/db/connection.h"
 #include "core/sandbox/bank.h"
+#include "ui/shell/embedded_engine.h"
 
 namespace tekil::console {
 
@@ -16,11 +17,7 @@ private:
     std::unique_ptr<sandbox::Bank> m_bank;
 };
 
-struct TestPayment {
-    std::string engineUrl, apiKey, idempotencyKey, path;
-    std::string body; // empty: a GET
-};
-// Sends it once and waits. The status and body of the response; or 0, and why there is none.
-std::pair<int, std::string> sendTestPayment(const TestPayment& payment);
+// Sends them all at once, each only once, and waits for their responses.
+QVector<ui::MerchantResponse> sendToEngine(const std::string& engineUrl, const QVector<ui::MerchantRequest>& requests);
 
 } // namespace tekil::console

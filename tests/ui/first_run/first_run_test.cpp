@@ -6,6 +6,7 @@
 #include "tests/support/ui_setup.h"
 #include "ui/actions/request_detail.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/history/key_history_view.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/setup/first_run_page.h"
 #include "ui/shell/setup/password_dialog.h"
@@ -36,6 +37,7 @@ class FirstRunTest : public QObject {
         m_window = std::make_unique<MainWindow>(SignInPlace{{}, {}, Environment::Test, {}}, QString(), m_engine.get(),
                                                 allPages());
         m_window->setAttribute(Qt::WA_DeleteOnClose, false);
+        m_window->setKeyHistoryMaker(makeKeyHistory);
         m_window->show();
         m_engine->start();
         QTRY_COMPARE_WITH_TIMEOUT(m_engine->status().phase, EngineStatus::Phase::Running, 4 * kWait);
@@ -147,6 +149,9 @@ private Q_SLOTS:
         click(page->findChild<Button*>(u"send"_s));
         QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(page).contains(u"Payment completed"_s), qPrintable(textsUnder(page)),
                                   kWait);
+        const auto* history = page->findChild<history::KeyHistoryView*>();
+        QTRY_VERIFY_WITH_TIMEOUT(history->isVisible() && !history->steps().isEmpty(), kWait);
+        QVERIFY(page->findChild<Button*>(u"loseResponse"_s) && !page->findChild<Button*>(u"race"_s));
         QProcess curl;
         curl.start(u"sh"_s, {u"-c"_s, u"no_proxy=127.0.0.1 "_s + shown.at(3)->text()});
         QVERIFY(curl.waitForFinished(kWait));

@@ -17,6 +17,7 @@
 #include <QDialog>
 #include <QLabel>
 #include <QMenu>
+#include <QProgressBar>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTemporaryFile>
@@ -357,6 +358,14 @@ private Q_SLOTS:
         MainWindow window({{}, {}, Environment::Demo, logins.fileName()}, {}, &engine, allPages());
         window.show();
         window.enterDemo();
+        auto* progress = window.findChild<QProgressBar*>();
+        QVERIFY(progress->isVisible() && !window.signInPage()->isVisible());
+        engine.now.seeding = DemoProgress{DemoProgress::Step::Payments, 50};
+        engine.become(EngineStatus::Phase::Migrating);
+        QVERIFY(progress->value() > 50 && progress->value() < 100);
+        QCOMPARE(progress->accessibleName(), u"Processing a month of payments"_s);
+        engine.become(EngineStatus::Phase::Failed, u"port taken"_s);
+        QVERIFY(window.signInPage()->isVisible()); // it says why, and offers another try
         engine.become(EngineStatus::Phase::Running);
         QTRY_VERIFY_WITH_TIMEOUT(window.page(), kWait);
         QCOMPARE(window.session()->facts().login, u"operations1"_s);
@@ -367,6 +376,9 @@ private Q_SLOTS:
         window.findChild<DemoMenu*>()->menu()->actions().at(3)->trigger();
         QCOMPARE(engine.played.back(), DemoScenario::RelayStopped);
         QCOMPARE(window.page()->id(), u"messages"_s);
+        engine.now.isDemoAtDiskLimit = true;
+        engine.become(EngineStatus::Phase::Running);
+        QCOMPARE(window.findChild<DemoMenu*>()->text(), u"Demo: traffic stopped"_s);
     }
 };
 

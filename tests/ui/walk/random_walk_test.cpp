@@ -89,7 +89,7 @@ private Q_SLOTS:
         const int seed = setting("TEKIL_WALK_SEED", 1), steps = setting("TEKIL_WALK_STEPS", kDefaultSteps);
         const ConfinedDemo demo;
         ui::applyAppearance(ui::Language::English);
-        ui::Desk desk({demo.place(), {}, {}}, demo.engine(), ui::allPages());
+        ui::Desk desk({demo.place(), {}, {}, ui::makeKeyHistory}, demo.engine(), ui::allPages());
         Walker walker(desk, demo.files(), seed);
         const Coverage& coverage = walker.coverage();
         walker.checkEveryPage();

@@ -5,6 +5,7 @@
 #include "tests/ui/walk/layout.h"
 #include "tests/ui/walk/operators.h"
 #include "ui/shell/appearance.h"
+#include "ui/shell/demo_start_page.h"
 #include "ui/widgets/inputs/form_dialog.h"
 
 #include <QFileDialog>
@@ -97,6 +98,9 @@ void Walker::take(const Gesture& gesture)
     ++m_coverage.steps[gesture.kind];
     gesture.perform();
     runEvents();
+    // Start here may have begun to change the operator.
+    if (!QTest::qWaitFor([this] { return !mainWindow()->findChild<ui::DemoStartPage*>(); }, 4 * kWait))
+        qFatal("the change of operator did not end");
     if (m_steps % kStepsPerPaint == 0)
         for (QWidget* window : std::as_const(m_windows))
             if (window)

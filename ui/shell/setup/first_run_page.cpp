@@ -1,5 +1,6 @@
 #include "ui/shell/setup/first_run_page.h"
 
+#include "ui/db/session.h"
 #include "ui/shell/act_words.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/setup/secrets.h"
@@ -50,8 +51,8 @@ QString desktopZone()
 
 } // namespace
 
-FirstRunPage::FirstRunPage(EmbeddedEngine* engine, QWidget* parent)
-    : QWidget(parent), m_engine(engine), m_steps(new QStackedWidget),
+FirstRunPage::FirstRunPage(EmbeddedEngine* engine, MakeKeyHistory makeKeyHistory, QWidget* parent)
+    : QWidget(parent), m_engine(engine), m_makeKeyHistory(std::move(makeKeyHistory)), m_steps(new QStackedWidget),
       m_progress(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_title(new Label({}, Face::Title, QFont::Bold)), m_intro(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
       m_band(new MessageBand(MessageBand::Kind::Failed)), m_back(new Button({})), m_skip(new Button({})),
@@ -92,10 +93,10 @@ FirstRunPage::FirstRunPage(EmbeddedEngine* engine, QWidget* parent)
 
 void FirstRunPage::buildLayout()
 {
-    auto* sheet = new QWidget;
-    sheet->setFixedWidth(px(720));
-    sheet->setMaximumHeight(px(760));
-    auto* column = new QVBoxLayout(sheet);
+    m_sheet = new QWidget;
+    m_sheet->setFixedWidth(px(720));
+    m_sheet->setMaximumHeight(px(760));
+    auto* column = new QVBoxLayout(m_sheet);
     column->setSpacing(px(8));
     auto* top = new QHBoxLayout;
     top->addWidget(m_progress, 1);
@@ -122,7 +123,7 @@ void FirstRunPage::buildLayout()
     buttons->addWidget(m_back);
     buttons->addWidget(m_next);
     column->addLayout(buttons);
-    (new QHBoxLayout(this))->addWidget(sheet);
+    (new QHBoxLayout(this))->addWidget(m_sheet);
 }
 
 QWidget* FirstRunPage::buildOperators()
@@ -160,6 +161,23 @@ void FirstRunPage::showStep(Step step)
     retranslate();
     if (auto* form = m_steps->currentWidget()->findChild<SetupForm*>())
         form->focusFirst();
+}
+
+// Nobody is signed in yet, so the key's history is read with a session of the new admin.
+void FirstRunPage::showTestPayment()
+{
+    KeyHistory history;
+    if (m_makeKeyHistory && m_result.canPay(*m_engine)) {
+        auto* session = new Session(Profile{m_engine->status().conninfo, m_adminLogin}, m_adminPassword);
+        session->open();
+        history = m_makeKeyHistory(*session);
+        session->setParent(history.widget);
+    }
+    auto* step = new TestPaymentStep(m_engine, m_result, history);
+    connect(step, &TestPaymentStep::recordWanted, this, &FirstRunPage::finish);
+    m_steps->addWidget(scrolled(step));
+    m_sheet->setMaximumSize(px(1240), px(1000));
+    showStep(TestPayment);
 }
 
 void FirstRunPage::next()
@@ -295,10 +313,8 @@ void FirstRunPage::onAnswer(const QJsonObject& answer)
     const QString code = answer[u"code"_s].toString();
     if (code == u"done"_s && !m_isApplying)
         return showStep(static_cast<Step>(m_step + 1));
-    if (code == u"done"_s) {
-        m_steps->addWidget(scrolled(new TestPaymentStep(m_engine, m_result)));
-        return showStep(TestPayment);
-    }
+    if (code == u"done"_s)
+        return showTestPayment();
     if (!facts.contains(u"index"_s))
         return code == u"not_allowed"_s ? fail(tr("This workspace already has operators."), tr("Go back and sign in."))
                                         : fail(tr("Could not save the setup."), answer[u"message"_s].toString());

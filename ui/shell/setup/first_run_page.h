@@ -18,7 +18,7 @@ class FirstRunPage : public QWidget {
 public:
     enum Step : std::uint8_t { Workspace, Operators, Provider, Merchant, TestPayment };
 
-    explicit FirstRunPage(EmbeddedEngine* engine, QWidget* parent = nullptr);
+    FirstRunPage(EmbeddedEngine* engine, MakeKeyHistory makeKeyHistory, QWidget* parent = nullptr);
 
     Step step() const { return m_step; }
     Button* nextButton() const { return m_next; }
@@ -42,6 +42,7 @@ private:
     void buildLayout();
     QWidget* buildOperators();
     void showStep(Step step);
+    void showTestPayment();
     void next();
     void finish();
     void skip();
@@ -55,6 +56,8 @@ private:
     void retranslate();
 
     EmbeddedEngine* m_engine;
+    MakeKeyHistory m_makeKeyHistory;
+    QWidget* m_sheet = nullptr;
     QStackedWidget* m_steps;
     Label *m_progress, *m_title, *m_intro;
     MessageBand* m_band;

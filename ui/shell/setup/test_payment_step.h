@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/shell/embedded_engine.h"
+#include "ui/shell/setup/key_history.h"
 
 #include <QWidget>
 
@@ -12,12 +13,17 @@ struct FirstRunResult {
     QString apiKey; // empty if only operators were added
     QString currency;
     bool isSimulated = false;
+
+    bool canPay(const EmbeddedEngine& engine) const { return !apiKey.isEmpty() && !engine.status().httpUrl.isEmpty(); }
 };
 
 class TestPaymentStep : public QWidget {
     Q_OBJECT
 public:
-    TestPaymentStep(EmbeddedEngine* engine, const FirstRunResult& result);
+    TestPaymentStep(EmbeddedEngine* engine, const FirstRunResult& result, const KeyHistory& history);
+
+Q_SIGNALS:
+    void recordWanted();
 };
 
 } // namespace tekil::ui
