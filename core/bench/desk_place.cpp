@@ -4,6 +4,7 @@
 #include "core/people/operators.h"
 #include "sql_bench.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace tekil::bench {
@@ -13,7 +14,9 @@ Result<DeskPlace> openDesk(const std::filesystem::path& directory, std::int64_t 
     auto workspace = workspace::Workspace::open(directory);
     if (!workspace)
         return workspace.error();
-    auto owner = db::Connection::open(workspace->dsn("tekil_owner"));
+    db::ConnectionSettings settings;
+    settings.statementTimeoutMs = 0; // the long ledger takes about a minute, once
+    auto owner = db::Connection::open(workspace->dsn("tekil_owner"), settings);
     if (!owner)
         return owner.error();
     const auto found = owner->run(sql::bench::console::keys, db::Params().add(keys), db::Mode::Reads);
@@ -30,6 +33,10 @@ Result<DeskPlace> openDesk(const std::filesystem::path& directory, std::int64_t 
     const auto extremes = owner->run(sql::bench::console::extremes, {}, db::Mode::Writes);
     if (!extremes)
         return extremes.error();
+    const std::int64_t entries = std::clamp<std::int64_t>(estimate->int64(0, 0), 1, 1'000'000);
+    const db::Params ledger = db::Params().add(extremes->int64(0, 1)).add(entries);
+    if (const auto filled = owner->run(sql::bench::console::longLedger, ledger, db::Mode::Writes); !filled)
+        return filled.error();
     const std::string login = "bench_" + Uuid::random().text().substr(0, 8);
     const std::string password = people::makePassword();
     if (const auto added = people::addOperator(*owner, login, "support", password); !added)
@@ -37,7 +44,7 @@ Result<DeskPlace> openDesk(const std::filesystem::path& directory, std::int64_t 
     DeskPlace place{*std::move(workspace), login, password, {}, estimate->int64(0, 0)};
     place.retriedPayment = extremes->text(0, 0);
     place.busiestAccount = extremes->int64(0, 1);
-    place.busiestEntries = extremes->int64(0, 2);
+    place.busiestEntries = entries;
     for (int row = 0; row < found->count(); ++row)
         place.keys.emplace_back(found->text(row, 0));
     for (int row = 0; row < filters->count(); ++row)

@@ -15,7 +15,7 @@ struct DeskPlace {
     std::int64_t payments = 0;     // how many there are, as the statistics say
     std::vector<std::string> filters = {}; // with the values of the oldest payment
     std::string retriedPayment = {}; // its key has 10,000 retries
-    std::int64_t busiestAccount = 0, busiestEntries = 0;
+    std::int64_t busiestAccount = 0, busiestEntries = 0; // as many as there are payments, up to a million
 };
 
 // NotFound where there is no payment.

@@ -207,8 +207,8 @@ private:
             return recordPanel()->record() && recordPanel()->record()->operationId == m_run.retriedPayment;
         });
         m_result.times.retriedKeyUs = key.value_or(0);
-        if (!key || m_run.busiestAccount.isEmpty())
-            return key.has_value();
+        if (!key)
+            return false;
         const ledger::AccountDetail* detail
             = qobject_cast<ledger::AccountsPage*>(m_window->page(u"accounts"_s))->detail();
         const auto account = medianOpening(u"accounts"_s, m_run.busiestAccount, u"101"_s, [detail] {

@@ -13,7 +13,7 @@ struct DeskRun {
     QString conninfo, login, password;
     QStringList keys;    // of payments, to be looked up
     QStringList filters; // of the list of payments, in no person's notation
-    QString retriedPayment, busiestAccount; // the account is empty if none has been checked yet
+    QString retriedPayment, busiestAccount;
 };
 
 struct TimedStep {

@@ -86,9 +86,8 @@ void tell(const ui::bench::DeskTimes& times, Report& report)
     report.figure("recordMax", "the slowest of them", milliseconds(times.recordsUs, 1000), "ms");
     report.figure("retriedKey", "the history of a key with 10,000 retries, p50", milliseconds(times.retriedKeyUs),
                   "ms");
-    if (times.busiestAccountUs > 0)
-        report.figure("busiestAccount", "the account with the most entries, with its chart, p50",
-                      milliseconds(times.busiestAccountUs), "ms");
+    report.figure("busiestAccount", "the account with the most entries, with its chart, p50",
+                  milliseconds(times.busiestAccountUs), "ms");
     report.circumstance("waitingItems", "items in the inbox", std::to_string(times.waitingItems));
     report.figure("inboxFirst", "the inbox's rows painted, the first time", milliseconds(times.firstInboxUs), "ms");
     report.figure("wholeInboxFirst", "its ages and causes too", milliseconds(times.firstCausesUs), "ms");
@@ -147,8 +146,7 @@ Result<void> measureConsole(const Options& options, Report& report)
     for (const std::string& key : place->keys)
         run.keys << QString::fromStdString(key);
     run.retriedPayment = QString::fromStdString(place->retriedPayment);
-    if (place->busiestAccount != 0)
-        run.busiestAccount = QString::number(place->busiestAccount);
+    run.busiestAccount = QString::number(place->busiestAccount);
     const auto filters = filtersOf(*place);
     if (!filters)
         return filters.error();
