@@ -99,6 +99,7 @@ public:
         addTransfers();
         addWithdrawals();
         addHolds();
+        addDayCloses();
         std::size_t done = 0;
         for (const auto& [age, step] : m_steps) {
             onProgress(static_cast<int>(100 * done++ / m_steps.size()));
@@ -175,6 +176,7 @@ private:
     void addTransfers();
     void addWithdrawals();
     void addHolds();
+    void addDayCloses();
 
     HistoryWriter& m_writer;
     DemoCustomer m_example;
@@ -427,17 +429,22 @@ void Story::addHolds()
     step(Days(2) + 4h, "authorization", "45915", 20'000);
 }
 
-// After the rows have been moved back in time, which a closed day would not survive. Yesterday stays open.
-void closePastDays(HistoryWriter& writer)
+// A day can be closed only after its rows have been moved back in time. Yesterday stays open.
+void Story::addDayCloses()
 {
-    for (const auto& [daysAgo, reason] : {std::pair(8, "First close. The opening balances agree with the bank."),
-                                          std::pair(2, "Catching up on the past week.")}) {
-        const std::string day = writer.textOf(sql::demo::days::name, db::Params().add(daysAgo));
-        writer.carry("finance1", day, "{unknown_payment,unknown_refund,missing_file,quarantined_file}",
-                     "Waiting for the bank to send its file again.");
-        writer.carry("finance1", day, std::nullopt, "Under investigation; reviewed with operations.");
-        writer.closeDay(day, "finance1", "finance2", reason);
-    }
+    constexpr Age kClosedAt = 75min;
+    at(kClosedAt, [=, this] {
+        m_writer.run(history::backdateSteps);
+        m_writer.beginStep(us(kClosedAt));
+        for (const auto& [daysAgo, reason] : {std::pair(8, "First close. The opening balances agree with the bank."),
+                                              std::pair(2, "Catching up on the past week.")}) {
+            const std::string closed = m_writer.textOf(sql::demo::days::name, db::Params().add(daysAgo));
+            m_writer.carry("finance1", closed, "{unknown_payment,unknown_refund,missing_file,quarantined_file}",
+                           "Waiting for the bank to send its file again.");
+            m_writer.carry("finance1", closed, std::nullopt, "Under investigation; reviewed with operations.");
+            m_writer.closeDay(closed, "finance1", "finance2", reason);
+        }
+    });
 }
 
 // The engine would do this too, but only some seconds after the Overview has opened.
@@ -530,20 +537,20 @@ Result<void> writeHistory(HistoryWriter& writer, Story& story, const HistoryOpti
     planPayments(writer, story, options, world);
     auto modelled = runBeside(options.ownerDsn, modelledMetrics(story, writer.textOf(history::unknownSince)));
     writer.processPlannedPayments([&](int percent) { options.onProgress({Payments, 8 + percent * 22 / 100}); });
-    story.play([&](int percent) { options.onProgress({Events, 35 + percent * 50 / 100}); });
+    story.play([&](int percent) { options.onProgress({Events, 35 + percent * 55 / 100}); });
     writer.run(history::stopInquiries);
     writer.run(history::backdateSteps);
     writer.run(history::parkWebhooks, db::Params().add(story.time({})));
-    options.onProgress({Charts, 88});
+    options.onProgress({Charts, 92});
     if (const Result<void> written = modelled.get(); !written)
         return written;
+    // The first step notes which transactions the rollups must wait for, so it comes before the other connection's.
+    writer.run(sql::metrics::rollUpInsights, db::Params().add(1));
     auto counted = runBeside(options.ownerDsn, countedMetrics(story));
-    closePastDays(writer);
+    rollUpInsights(writer);
     if (const Result<void> written = counted.get(); !written)
         return written;
     writer.run(history::alarms, outageParams(story, {}));
-    options.onProgress({Charts, 95});
-    rollUpInsights(writer);
     options.onProgress({Charts, 100});
     return writer.result();
 }

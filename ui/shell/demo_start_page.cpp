@@ -32,7 +32,7 @@ QString stepText(const EngineStatus& status)
     case DemoProgress::Step::Customers: return DemoStartPage::tr("Adding operators, merchants and customers");
     case DemoProgress::Step::Payments: return DemoStartPage::tr("Processing a month of payments");
     case DemoProgress::Step::Events: return DemoStartPage::tr("Adding settlement files, refunds and approvals");
-    case DemoProgress::Step::Charts: return DemoStartPage::tr("Closing past days and counting the metrics");
+    case DemoProgress::Step::Charts: return DemoStartPage::tr("Counting the metrics");
     }
     return {};
 }

@@ -1,5 +1,5 @@
 -- Moves what each step of the timeline wrote to the moment that it stands for. A deadline moves with the row's earliest
--- timestamp. The messages of these steps count as sent.
+-- timestamp. The messages of these steps count as sent. The timeline starts anew.
 do $$
 declare
     began timestamptz[] := array(select l.began_at from timeline l order by l.began_at) || clock_timestamp();
@@ -21,5 +21,6 @@ begin
                 shifts, began, began[cardinality(began)], earliest),
             format('where %s < %L', earliest, began[cardinality(began)]));
     end loop;
+    delete from timeline;
 end
 $$

@@ -173,6 +173,8 @@ private Q_SLOTS:
                                      "tekil.audit_log) l where early");
         row("insights", "payments = (select count(*) from tekil.payment where created_at < counted_until) and payments "
                         "> 4000 from tekil.insight_progress");
+        row("closed days", "count(*) = 2 and max(created_at) < now() - interval '1 hour' from tekil.action_request "
+                           "where kind = 'close_day' and state = 'executed'");
         row("guards in force", "count(*) = 0 from pg_trigger where tgenabled <> 'O'");
     }
     void everyListHasAPast()
@@ -378,7 +380,9 @@ private Q_SLOTS:
                           "100", "{}");
         awaitFilesOfBothBanks();
         QCOMPARE(std::stoi(sql(stillUnknown)), unknown - 1);
-        QCOMPARE(sql("select count(*) from tekil.reconciliation_case where opened_at > '" + start + "'"), "0");
+        // Posting the difference has opened one, and nothing else has.
+        QCOMPARE(sql("select string_agg(kind, ' ') from tekil.reconciliation_case where opened_at > '" + start + "'"),
+                 "suspense");
         std::ifstream books(path() + "/demo-old-bank-books");
         QVERIFY(books.good());
         for (std::string line; std::getline(books, line);)
