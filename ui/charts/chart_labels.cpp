@@ -59,7 +59,7 @@ void drawMark(QPainter& painter, QPointF centre, const Mark& mark, const Tokens&
         return;
     }
     if (mark.kind == Mark::Kind::Import) {
-        path.addPolygon(QPolygonF({{0, -r}, {0, r}}));
+        path.addPolygon(QPolygonF(QList<QPointF>{{0, -r}, {0, r}}));
         path.addPolygon(QPolygonF({{1 - r, 1}, {0, r}, {r - 1, 1}}));
     } else {
         path.addEllipse(QPointF(), r - 1, r - 1);

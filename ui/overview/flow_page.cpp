@@ -67,7 +67,7 @@ EmptyText FlowPage::emptyText() const
 
 QString FlowPage::subtitle() const
 {
-    const QString name = flowName(flowIn(filter()));
+    QString name = flowName(flowIn(filter()));
     const std::optional<RecordTotal> rows = model()->total();
     if (!requests() || !rows)
         return name;

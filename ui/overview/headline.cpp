@@ -14,6 +14,9 @@ using namespace Qt::Literals::StringLiterals;
 
 class HeadlineFigure : public LinkButton {
 public:
+    // All figures of a row have the same face.
+    explicit HeadlineFigure(const QMap<QString, HeadlineFigure*>& row) : m_row(row) {}
+
     void setFigure(std::int64_t count, const QString& words, QColor Tokens::* hue)
     {
         m_count = formatter().count(count);
@@ -27,8 +30,9 @@ protected:
     void paintText(QPainter& painter, const QRect& area, const Tokens& tokens) const override
     {
         // The words stand beside the figure, or below it if that would make it small.
-        const int words = QFontMetrics(faceFont(Face::Second)).horizontalAdvance(m_words) + px(7);
-        const Face beside = faceWithRoom(Face::Sum, QFont::Bold, area.width() - words, m_count);
+        Face beside = Face::Sum;
+        for (const HeadlineFigure* figure : m_row)
+            beside = std::max(beside, figure->faceBesideWords(area.width()));
         const bool isBelow = beside > Face::Title;
         const int baseline = area.center().y() + px(isBelow ? 0 : 10);
         painter.setFont(fontWithRoom(isBelow ? Face::Title : beside, QFont::Bold, area.width(), m_count));
@@ -42,6 +46,13 @@ protected:
     }
 
 private:
+    Face faceBesideWords(int room) const
+    {
+        const int words = QFontMetrics(faceFont(Face::Second)).horizontalAdvance(m_words) + px(7);
+        return faceWithRoom(Face::Sum, QFont::Bold, room - words, m_count);
+    }
+
+    const QMap<QString, HeadlineFigure*>& m_row;
     QString m_count, m_words;
     QColor Tokens::* m_hue = &Tokens::ink;
 };
@@ -104,7 +115,7 @@ Headline::Headline() : m_ledger(new LedgerCheck)
     row->setSpacing(0);
     row->addStrut(px(50));
     for (const QString& flow : {u"requests"_s, u"operations"_s, u"duplicates"_s, u"double_charge"_s}) {
-        row->addWidget(m_figures[flow] = new HeadlineFigure, 1);
+        row->addWidget(m_figures[flow] = new HeadlineFigure(m_figures), 1);
         connect(m_figures[flow], &QAbstractButton::clicked, this, [this, flow] { Q_EMIT flowWanted(flow); });
     }
     row->addWidget(m_ledger, 1);

@@ -21,6 +21,13 @@ QString lineOf(const SideRow& row)
     return parts.join(u", "_s);
 }
 
+QVector<SideRow> mostImportant(QVector<SideRow> rows, int count)
+{
+    while (rows.size() > count)
+        rows.erase(std::prev(std::ranges::max_element(rows.rbegin(), rows.rend(), {}, &SideRow::dropOrder).base()));
+    return rows;
+}
+
 } // namespace
 
 class SideButton : public LinkButton {
@@ -101,6 +108,7 @@ int SideList::shownRows() const
 void SideList::arrange()
 {
     const int shown = shownRows();
+    const QVector<SideRow> rows = mostImportant(m_rows, shown);
     while (m_buttons.size() < shown) {
         auto* button = new SideButton;
         button->setParent(this);
@@ -109,11 +117,11 @@ void SideList::arrange()
                 [this, button] { Q_EMIT opened(Target(button->row().target)); });
     }
     int leadWidth = 0;
-    for (const SideRow& row : m_rows.first(shown))
+    for (const SideRow& row : rows)
         if (!row.lead.isEmpty())
             leadWidth = std::max(leadWidth, QFontMetrics(faceFont(Face::Second)).horizontalAdvance(row.lead) + px(6));
     for (int i = 0; i < m_buttons.size(); ++i) {
-        m_buttons.at(i)->setRow(m_rows.value(i), leadWidth);
+        m_buttons.at(i)->setRow(rows.value(i), leadWidth);
         m_buttons.at(i)->setGeometry(0, px(kListHead) + i * px(kListRow), width(), px(kListRow));
         m_buttons.at(i)->setVisible(i < shown);
     }

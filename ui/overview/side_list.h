@@ -17,6 +17,7 @@ struct SideRow {
     QString title, value = {}, detail = {};
     QColor Tokens::* detailHue = &Tokens::ink3;
     Target target = {};
+    int dropOrder = 0; // if not all rows fit, the highest goes first, and of those the last
 };
 
 class SideButton;

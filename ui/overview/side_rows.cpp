@@ -21,6 +21,7 @@ using charts::Mark;
 namespace {
 
 constexpr std::int64_t kUs = 1'000'000;
+constexpr int kNotable = 1, kRoutine = 2; // these rows give way to outages and the peak
 
 struct SideText {
     Q_DECLARE_TR_FUNCTIONS(OverviewSide)
@@ -53,7 +54,7 @@ QString troubleText(const QString& health)
 QString figuresText(const Reading& reading, const QString& provider, std::optional<std::int64_t> p95)
 {
     const std::int64_t completed = reading.completed(provider), ended = completed + reading.failed(provider);
-    const QString none = u"–"_s;
+    QString none = u"–"_s;
     if (ended == 0 && !p95)
         return none;
     // Rounded down, so that 100% means no failure.
@@ -108,19 +109,26 @@ Event eventOf(const Mark& mark, const charts::MetricHistory& history)
     case Mark::Kind::Outage:
         return {mark.at,
                 {.title = mark.text,
-                 .detail = lasted + u" · "_s + troubleText(mark.cause),
+                 .detail = mark.cause == u"unreachable" ? lasted : lasted + u" · "_s + troubleText(mark.cause),
                  .target = chartsAround(mark, history)}};
     case Mark::Kind::Alarm:
         return {mark.at,
                 {.title = mark.text,
                  .detail = SideText::tr("alarm, %1").arg(lasted),
-                 .target = chartsAround(mark, history)}};
+                 .target = chartsAround(mark, history),
+                 .dropOrder = kNotable}};
     case Mark::Kind::Import:
-        return {
-            mark.at,
-            {.title = SideText::tr("Latest file imported"), .detail = mark.subject, .target = {u"reconciliation"_s}}};
+        return {mark.at,
+                {.title = SideText::tr("Latest file imported"),
+                 .detail = mark.subject,
+                 .target = {u"reconciliation"_s},
+                 .dropOrder = kRoutine}};
     case Mark::Kind::Restart:
-        return {mark.at, {.title = SideText::tr("Engine started"), .detail = mark.subject, .target = {u"engines"_s}}};
+        return {mark.at,
+                {.title = SideText::tr("Engine started"),
+                 .detail = mark.subject,
+                 .target = {u"engines"_s},
+                 .dropOrder = kRoutine}};
     }
     return {};
 }
@@ -141,7 +149,10 @@ Event eventOf(const Row& row)
     const QString title = row.text(0) == u"approve" ? SideText::tr("%1 approved", "an operator")
                                                     : SideText::tr("%1 rejected", "an operator");
     return {row.int64(1),
-            {.title = title.arg(row.text(2)), .detail = object, .target = {u"approvals"_s, {}, row.text(3)}}};
+            {.title = title.arg(row.text(2)),
+             .detail = object,
+             .target = {u"approvals"_s, {}, row.text(3)},
+             .dropOrder = kNotable}};
 }
 
 // Only a peak that stands out: twice that of the median bucket.

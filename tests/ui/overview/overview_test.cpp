@@ -179,13 +179,31 @@ private Q_SLOTS:
         QStringList lines;
         for (const QString& line : page()->events()->lines())
             lines << line.section(u", "_s, 1); // without the time
-        QCOMPARE(lines, (QStringList{u"finance1 approved, Refund · 705.00 TRY"_s,
-                                     u"bank responds again, 1 of 2 Unknown resolved"_s,
-                                     u"bank outage, lasted 7 min 00 s · not responding"_s,
-                                     u"Peak of 44 a second, the highest in this period"_s, u"Engine started, host"_s}));
+        QCOMPARE(lines,
+                 (QStringList{u"finance1 approved, Refund · 705.00 TRY"_s,
+                              u"bank responds again, 1 of 2 Unknown resolved"_s, u"bank outage, lasted 7 min 00 s"_s,
+                              u"Peak of 44 a second, the highest in this period"_s, u"Engine started, host"_s}));
         QTest::keyClick(page()->events()->findChild<QAbstractButton*>(), Qt::Key_Return);
         QCOMPARE(m_window->page()->id(), u"approvals"_s);
         QTRY_COMPARE(m_window->page()->place().record, QString::fromStdString(request));
+    }
+
+    void aShortListKeepsItsMostImportantRows()
+    {
+        SideList list;
+        list.setRows({}, {},
+                     {{.title = u"import"_s, .dropOrder = 2},
+                      {.title = u"newer alarm"_s, .dropOrder = 1},
+                      {.title = u"older alarm"_s, .dropOrder = 1},
+                      {.title = u"outage"_s}},
+                     {});
+        list.resize(list.sizeHint() - QSize(0, px(80)));
+        list.show();
+        QStringList shown;
+        for (const QAbstractButton* row : list.findChildren<QAbstractButton*>())
+            if (row->isVisible())
+                shown << row->accessibleName();
+        QCOMPARE(shown, (QStringList{u"newer alarm"_s, u"outage"_s}));
     }
 
     void theDemoPointsToTheThreeJobsUntilItIsDismissed()

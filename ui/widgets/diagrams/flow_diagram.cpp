@@ -39,7 +39,7 @@ QColor bandColor(const FlowBand& band, const Tokens& tokens)
     QColor color = isNeutral             ? tokens.flow
                    : isDuplicate(target) ? tokens.processing
                                          : hueOf(*shapeOfNode(target), tokens);
-    const bool isStrong = band.width < px(target == FlowNode::Unknown ? 18 : 5);
+    const bool isStrong = band.width < px(target == FlowNode::Unknown ? 18 : band.edge.first == FlowNode::Held ? 3 : 5);
     color.setAlphaF((isStrong ? 0.45F : 0.23F) + (isNeutral ? 0.1F : 0) + (currentTheme() == Theme::Dark ? 0.07F : 0));
     return color;
 }

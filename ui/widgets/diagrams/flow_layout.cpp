@@ -60,6 +60,15 @@ qreal turnOf(FlowEdge edge)
     return edge == FlowEdge(Processing, Failed) ? 0.34 : edge == FlowEdge(Processing, Unknown) ? 0.58 : 0.5;
 }
 
+// How far along its way a band's label stands best.
+qreal labelPlaceOf(FlowEdge edge)
+{
+    if (edge == FlowEdge(Held, Failed)) // past the bands that it crosses
+        return 0.72;
+    const bool isLong = edge.first == Processing && edge.second != Unknown;
+    return isLong ? 0.65 : 0.5;
+}
+
 class FlowPlacer {
 public:
     FlowPlacer(const FlowFace& face, QSize size)
@@ -135,8 +144,9 @@ private:
     void placeBranches()
     {
         QRect& unknown = m_layout.boxes[Unknown];
-        const int top = std::max(down(isIdle(Held) ? 0.33 : 0.385),
-                                 box(Processing).top() + qRound(widthOf({Processing, Completed})) + px(20));
+        const int top = std::max(down(isIdle(Held) ? 0.33 : 0.385), box(Processing).top()
+                                                                        + qRound(widthOf({Processing, Completed}))
+                                                                        + px(m_height < px(320) ? 20 : 28));
         const FlowNodeFace face = m_face.nodes.value(Unknown);
         const int room = box(Failed).center().y() - qRound(widthOf({Processing, Failed}) / 2) - px(6) - top;
         const int wanted = std::max(heightFor(face.sums.size() + face.notes.size()), down(0.2));
@@ -155,7 +165,7 @@ private:
         const int title = m_layout.lineHeight + px(4), gap = px(m_height < px(320) ? 4 : 6);
         const int room = m_height - processing.bottom() - px(6) - title;
         const int pitch = std::min(m_layout.headHeight - px(4) + gap, room / std::max(shown, 1));
-        int top = std::min(down(0.63), m_height - shown * pitch + gap);
+        int top = std::min(down(0.66), m_height - shown * pitch + gap);
         m_layout.duplicatesTitle = QRect(processing.left(), top - title, processing.width(), title - px(2));
         for (const FlowNode node : kDuplicateNodes)
             if (!isIdle(node)) {
@@ -242,6 +252,8 @@ private:
             if ((&band != &own || !isInside) && band.outline.intersects(QPolygonF(QRectF(label))))
                 clashes += &band == &own ? 1 : 2;
         }
+        for (const QPoint corner : {label.topLeft(), label.topRight(), label.bottomLeft(), label.bottomRight()})
+            clashes += isInside && !own.outline.containsPoint(corner, Qt::WindingFill) ? 1 : 0;
         return clashes;
     }
 
@@ -255,10 +267,8 @@ private:
                     QPoint(box(Processing).left() - px(4), middle + size.height())};
         }
         QVector<std::pair<int, QRect>> places;
-        const bool isLong = band.edge.first == Processing
-                            && (band.edge.second == Completed || band.edge.second == Failed);
         for (const int side : {0, 1, -1})
-            for (const qreal t : {isLong ? 0.65 : 0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2}) {
+            for (const qreal t : {labelPlaceOf(band.edge), 0.6, 0.4, 0.7, 0.3, 0.8, 0.2}) {
                 if (side == 0 && band.width < size.height() + px(4))
                     continue;
                 const QPointF across = QLineF::fromPolar(side, band.line.angleAtPercent(t) + 90).p2();
