@@ -109,7 +109,9 @@ Event eventOf(const Mark& mark, const charts::MetricHistory& history)
     case Mark::Kind::Outage:
         return {mark.at,
                 {.title = mark.text,
-                 .detail = mark.cause == u"unreachable" ? lasted : lasted + u" · "_s + troubleText(mark.cause),
+                 .detail = mark.cause.isEmpty() || mark.cause == u"unreachable"
+                               ? lasted
+                               : lasted + u" · "_s + troubleText(mark.cause),
                  .target = chartsAround(mark, history)}};
     case Mark::Kind::Alarm:
         return {mark.at,
