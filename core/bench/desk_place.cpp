@@ -37,6 +37,8 @@ Result<DeskPlace> openDesk(const std::filesystem::path& directory, std::int64_t 
     const db::Params ledger = db::Params().add(extremes->int64(0, 1)).add(entries);
     if (const auto filled = owner->run(sql::bench::console::longLedger, ledger, db::Mode::Writes); !filled)
         return filled.error();
+    if (const auto analyzed = owner->run(sql::bench::console::statistics, {}, db::Mode::Writes); !analyzed)
+        return analyzed.error();
     const std::string login = "bench_" + Uuid::random().text().substr(0, 8);
     const std::string password = people::makePassword();
     if (const auto added = people::addOperator(*owner, login, "support", password); !added)

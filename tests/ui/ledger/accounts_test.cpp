@@ -231,11 +231,11 @@ private Q_SLOTS:
     void aBusyAccountSaysWhereItsChartBegins()
     {
         const std::int64_t id = account("TRY", "C-1");
-        fundOften(id, 50'010, 1);
+        fundOften(id, 20'010, 1);
         signIn();
         open(id);
         settle();
-        QVERIFY2(detail()->asOfSentence().startsWith(u"in 12,500,250.00 · out 0.00 since "_s),
+        QVERIFY2(detail()->asOfSentence().startsWith(u"in 2,000,100.00 · out 0.00 since "_s),
                  qPrintable(detail()->asOfSentence()));
         const std::int64_t now = m_window->session()->serverNowUs() / 1'000'000;
         Q_EMIT detail()->chart()->rangeSelected({now - 3 * 86'400, now - 2 * 86'400});

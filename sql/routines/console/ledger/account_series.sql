@@ -3,13 +3,14 @@
 -- for the last change in each of 720 equal parts of the period. in_minor and out_minor are what was posted since the previous row.
 -- The period of a younger account starts at its opening.
 --
--- It reads at most the newest 50,000 entries and, because each one may have had a reservation, 2,000 debits. If the period needs more,
+-- It reads at most the newest 20,000 entries and, because each one may have had a reservation, 2,000 debits. If the period needs more,
 -- it starts later and is_cut is true; if it also ends before those entries, there are no rows.
 create function console.account_series(account bigint, since timestamptz, until timestamptz)
     returns table (at_us bigint, available_minor numeric, reserved_minor numeric, in_minor numeric, out_minor numeric, is_cut boolean)
     language plpgsql stable security definer rows 200
     set search_path = pg_catalog
     set enable_seqscan = off
+    set enable_bitmapscan = off
     set jit = off
 as $$
 declare
@@ -22,8 +23,8 @@ declare
 begin
     with newest as materialized (
         select e.posted_at, e.amount_minor from tekil.ledger_entry e
-         where e.account_id = account and e.posted_at > since order by e.posted_at desc limit 50001)
-    select greatest(case count(*) when 50001 then min(n.posted_at) end,
+         where e.account_id = account and e.posted_at > since order by e.posted_at desc limit 20001)
+    select greatest(case count(*) when 20001 then min(n.posted_at) end,
                     (select d.posted_at from newest d where reserves and d.amount_minor < 0 order by d.posted_at desc offset 2000 limit 1))
       into cut from newest n;
     start := coalesce(cut, case when opened < until then greatest(since, opened - interval '1 second') else since end);
