@@ -95,6 +95,20 @@ private Q_SLOTS:
         shootScreens(*m_window, u"key-history"_s);
     }
 
+    void aMerchantsRefundHasItsOwnResponse()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string id = seed.payment("Completed", "77");
+        seed.approve("finance1", seed.request("operations1", "reverse_payment", id, 4'000));
+        seed.executeActions();
+        seed.endRefunds("unknown");
+        m_console->sql("set session_replication_role = replica; update tekil.refund set merchant_key = 'refund-1'");
+        open(id);
+        QCOMPARE(drawing().filter(QRegularExpression(u"^(M>T|T>M)"_s)),
+                 (QStringList{u"M>T POST /payments 1,000.00 TRY"_s, u"T>M < 201, stored for retries"_s,
+                              u"M>T POST …/refunds"_s, u"T>M < 202 being checked"_s}));
+    }
+
     void theKeyboardSelectsAStepAndShowsWhatIsStored()
     {
         open(m_console->seed().payment("Completed", "77"), u"operations1"_s);

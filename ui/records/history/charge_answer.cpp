@@ -1,5 +1,6 @@
 #include "ui/records/history/charge_answer.h"
 
+#include "ui/records/history/event_words.h"
 #include "ui/records/history/history_steps.h"
 #include "ui/records/operation/dispute_text.h"
 #include "ui/records/operation/revision_text.h"
@@ -56,7 +57,7 @@ QString unknownStory(const PaymentRecord& record)
                           : record.outcomeSource == u"operator"
                               ? AnswerText::tr("The outcome was Unknown for %1, until two operators resolved it.")
                               : AnswerText::tr("The outcome was Unknown for %1, until the provider confirmed it.");
-    return story.arg(formatter().duration(left->atUs - std::prev(left)->atUs));
+    return story.arg(roundedDuration(left->atUs - std::prev(left)->atUs));
 }
 
 QString returnedStory(const PaymentRecord& record)

@@ -99,7 +99,7 @@ SequenceLine lostLine(const PaymentRecord& record, const KeyEvent& event)
         = !attempt || attempt->endedUs == 0 ? LineText::tr("no response")
           : attempt->why == u"connection_closed"
               ? LineText::tr("connection closed, no response")
-              : LineText::tr("no response in %1").arg(formatter().duration(attempt->endedUs - attempt->startedUs));
+              : LineText::tr("no response in %1").arg(roundedDuration(attempt->endedUs - attempt->startedUs));
     return {Kind::Lost, label, Way::FromProvider, Tone::Failure};
 }
 
@@ -230,18 +230,13 @@ SequenceLine stateLine(const PaymentRecord& record, Shape status)
     return {Kind::State, remark, {}, {}, status};
 }
 
-Lines firstResponse(const PaymentRecord& record, Shape status)
+SequenceLine firstResponse(Shape status, int storedStatus)
 {
-    if (record.key.isEmpty() || !record.stored)
-        return {};
-    if (status == Shape::Unknown)
-        return {{Kind::Response, LineText::tr("202 being checked"), Way::ToMerchant}};
-    if (status == Shape::AwaitingCustomer)
-        return {{Kind::Response, LineText::tr("202 with the checkout page"), Way::ToMerchant}};
-    if (!record.stored->responseStatus)
-        return {};
-    return {
-        {Kind::Response, LineText::tr("%1, stored for retries").arg(*record.stored->responseStatus), Way::ToMerchant}};
+    const QString label = status == Shape::Unknown            ? LineText::tr("202 being checked")
+                          : status == Shape::AwaitingCustomer ? LineText::tr("202 with the checkout page")
+                          : storedStatus > 0                  ? LineText::tr("%1, stored for retries").arg(storedStatus)
+                                                              : LineText::tr("response, no longer stored");
+    return {Kind::Response, label, Way::ToMerchant};
 }
 
 } // namespace tekil::ui::history

@@ -7,7 +7,7 @@ namespace tekil::ui::history {
 
 QVector<SequenceLine> linesOf(const payments::PaymentRecord& record, const HistoryStep& step);
 SequenceLine stateLine(const payments::PaymentRecord& record, Shape status);
-// The response to the record's own request, when it first leaves Processing. None if the key's record has expired.
-QVector<SequenceLine> firstResponse(const payments::PaymentRecord& record, Shape status);
+// The response to a request, when its operation first leaves Processing. `storedStatus` is 0 once the key has expired.
+SequenceLine firstResponse(Shape status, int storedStatus);
 
 } // namespace tekil::ui::history

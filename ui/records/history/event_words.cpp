@@ -173,7 +173,7 @@ QString lineSentence(const QJsonObject& facts)
 {
     const QString line = formatter().count(facts.value(u"physicalLine"_s).toInteger());
     if (!facts.value(u"isMatched"_s).toBool())
-        return Words::tr("Settlement line %1 names it").arg(line);
+        return Words::tr("Listed in settlement line %1").arg(line);
     return (facts.contains(u"refundId"_s) ? Words::tr("Settlement line %1 matches the refund")
                                           : Words::tr("Settlement line %1 matches"))
         .arg(line);
@@ -308,6 +308,11 @@ QString laterSentence(const PaymentRecord& record, const KeyEvent& event)
 }
 
 } // namespace
+
+QString roundedDuration(std::int64_t us)
+{
+    return us < 1'000'000 ? formatter().duration(us) : formatter().age(us + 500'000);
+}
 
 const Attempt* attemptOf(const PaymentRecord& record, const KeyEvent& event)
 {

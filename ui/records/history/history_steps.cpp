@@ -73,8 +73,23 @@ void addStates(const PaymentRecord& record, QVector<HistoryStep>& steps)
         else if (record.changes.contains(change)) // the sentences of the other kinds name their status
             step.text = StepText::tr("%1: %2", "what happened: the state it led to").arg(step.text, wordOf(change.to));
         step.lines << stateLine(record, change.to);
-        if (std::exchange(isFirst, false) && isStillWaiting(record, change.atUs))
-            step.lines << firstResponse(record, change.to);
+        if (std::exchange(isFirst, false) && !record.key.isEmpty() && isStillWaiting(record, change.atUs))
+            step.lines << firstResponse(change.to, record.stored ? record.stored->responseStatus.value_or(0) : 0);
+    }
+}
+
+// A payment's refunds, captures and cancellations are requests too, and each is answered at its first outcome.
+void addFollowUpResponses(const PaymentRecord& record, QVector<HistoryStep>& steps)
+{
+    QHash<QString, int> waiting; // the stored response of each, by its id
+    for (HistoryStep& step : steps) {
+        const QJsonObject& facts = step.event.facts;
+        if (step.event.kind == u"claimed" && facts.value(u"of").toString(record.kind) != record.kind)
+            waiting.insert(step.event.operationId, facts.value(u"responseStatus").toInt());
+        const QString id = facts.value(u"refundId").toString(facts.value(u"stepId").toString());
+        const Shape status = statusFromName(facts.value(u"status").toString()).value_or(Shape::Processing);
+        if (status != Shape::Processing && waiting.contains(id))
+            step.lines << firstResponse(status, waiting.take(id));
     }
 }
 
@@ -106,6 +121,7 @@ QVector<HistoryStep> stepsOf(const PaymentRecord& record)
             step.text = StepText::tr("%1, %2 times").arg(step.text, formatter().count(step.times));
     }
     addStates(record, steps);
+    addFollowUpResponses(record, steps);
     return steps;
 }
 

@@ -18,7 +18,7 @@ using LineKind = SequenceLine::Kind;
 using LineWay = SequenceLine::Way;
 using LineTone = SequenceLine::Tone;
 
-constexpr int kHeadsHeight = 36, kBarWidth = 9, kStepPadding = 3, kNarrowBelow = 700;
+constexpr int kHeadsHeight = 36, kBarWidth = 9, kStepPadding = 3, kNarrowBelow = 700, kWideMargin = 156;
 constexpr int kWrapped = Qt::AlignTop | Qt::TextWordWrap;
 
 bool isArrow(const SequenceLine& line)
@@ -108,12 +108,19 @@ protected:
         const Columns at = m_diagram->columns();
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
+        if (const QString day = m_diagram->m_steps.isEmpty() ? QString()
+                                                             : formatter().date(m_diagram->m_steps.front().atUs);
+            at.merchant >= px(kWideMargin)) {
+            painter.setFont(faceFont(Face::Small));
+            painter.setPen(tokens.ink3);
+            painter.drawText(QPoint(px(16), height() - px(2)), day);
+        }
         painter.setFont(faceFont(Face::Second, QFont::DemiBold));
         for (const auto& [x, title] : {std::pair(at.merchant, m_diagram->m_merchant), std::pair(at.tekil, u"Tekil"_s),
                                        std::pair(at.provider, m_diagram->m_provider)}) {
             if (title.isEmpty())
                 continue;
-            const int most = std::min(px(200), (at.tekil - at.merchant) * 4 / 5);
+            const int most = std::min(px(144), (at.tekil - at.merchant) * 4 / 5);
             const int wide = std::min(most, std::max(px(124), painter.fontMetrics().horizontalAdvance(title) + px(20)));
             const int left = std::max(px(4), std::min(x - wide / 2, at.right - wide - px(4)));
             const QRectF box(left + 0.5, px(6) + 0.5, wide, height() - px(6) - 1);
@@ -198,7 +205,7 @@ private:
     {
         auto [left, right] = spanOf(line);
         const QFontMetrics metrics(labelFont(line));
-        int top = isArrow(line) ? 0 : px(4);
+        int top = isArrow(line) ? px(1) : px(4);
         if (isArrow(line)) {
             left += px(6);
             right -= px(6);
@@ -213,7 +220,7 @@ private:
     }
 
     int axisOf(const SequenceLine& line) const { return isArrow(line) ? labelBox(line).bottom() + px(4) : px(11); }
-    int heightOf(const SequenceLine& line) const { return labelBox(line).bottom() + (isArrow(line) ? px(10) : px(4)); }
+    int heightOf(const SequenceLine& line) const { return labelBox(line).bottom() + (isArrow(line) ? px(9) : px(4)); }
 
     QRect ringOf(const QVector<SequenceLine>& lines, const QRect& row) const
     {
@@ -305,6 +312,7 @@ void SequenceDiagram::setSteps(const QVector<SequenceStep>& steps)
     }
     const bool wasAtEnd = verticalScrollBar()->value() == verticalScrollBar()->maximum();
     doItemsLayout();
+    m_heads->update();
     if (m_followsEnd && wasAtEnd)
         scrollToBottom();
 }
@@ -317,8 +325,8 @@ SequenceDiagram::Columns SequenceDiagram::columns() const
         return {merchant, (merchant + provider) / 2, provider, room};
     }
     // Long arrows are hard to follow, so a wide window gets wider margins.
-    const int span = std::min(room - px(130) - px(100), px(1'000));
-    const int merchant = std::max(px(130), (room - span) / 2);
+    const int span = std::min(room - px(kWideMargin) - px(84), px(1'000));
+    const int merchant = std::max(px(kWideMargin), (room - span) / 2);
     return {merchant, merchant + span / 2, merchant + span, room};
 }
 
