@@ -83,7 +83,7 @@ select row_number() over (order by w.at, w.seed), pg_temp.id_at(w.at), w.at, m.m
             when w.tag is null then c.typical_minor / 10 * (5 + h.a % 100) * (10 + h.b % 100) / 3200 * 10
             else coalesce(w.example_minor, c.typical_minor / 30 * (40 + h.a % 100) * (40 + h.b % 100) / 3200 * 10) end,
        w.invoice_id, w.outcome, w.tag, w.incident,
-       case when w.asked_after is not null then 3000 when w.outcome in ('lost', 'unsent') then 700
+       case when w.asked_after is not null then 3004 when w.outcome in ('lost', 'unsent') then 700
             when w.incident like '%storm' then 1200 + h.b % 900 when w.merchant = 'kargo' then 185 + h.b % 30
             else 65 + h.b % 30 + h.a % 10 / 7 * 290 end * interval '1 millisecond', w.asked_after
   from wanted w

@@ -97,6 +97,10 @@ private Q_SLOTS:
     {
         startJob(0, u"operations1"_s);
         QCOMPARE(m_window->page()->id(), u"unknown"_s);
+        const auto* list = static_cast<ListPage*>(m_window->page());
+        const QString id = sql(u"select operation_id from tekil.payment where invoice_id = '45973'"_s);
+        QCOMPARE(list->place().record, id);
+        QTRY_VERIFY(list->model()->rowOf(id) >= 0 && !list->table()->isSelectionAway());
         const auto* inspector = m_window->page()->inspector();
         QTRY_VERIFY2(inspector->isVisible() && textsUnder(inspector).contains(u"45973"_s),
                      qPrintable(textsUnder(inspector)));
