@@ -73,7 +73,7 @@ ChartLabels::ChartLabels(const Plot& plot, QSize size, std::optional<std::int64_
     : m_plot(plot), m_crosshair(crosshair), m_isTile(isTile), m_title(px(16), px(6), size.width() - px(30), px(20)),
       m_headline(m_title.left(), m_title.bottom() + 1, m_title.width(), plot.hasHeadline ? px(24) : 0)
 {
-    int top = m_headline.bottom() + 1;
+    int top = plot.hasHeadline ? m_headline.bottom() + 1 : m_title.top(); // the legend then replaces the title
     if (hasLegend())
         top += placeLegend(top);
     top += px(12); // for the marks, and the upper half of the highest tick's label
@@ -307,7 +307,7 @@ void ChartLabels::paintTitle(QPainter& painter, const Tokens& tokens) const
                   alarmShape(m_plot.state.alarmPriority), Strength::Subject, tokens);
         rest.setLeft(rest.left() + px(22));
     }
-    QString title = m_plot.shownTitle();
+    QString title = m_plot.hasHeadline ? m_plot.shownTitle() : QString();
     if (m_plot.metric == u"latency"_s && m_plot.isBySubject())
         title += u' ' + QCoreApplication::translate("ChartLines", qPrintable(m_plot.lines.front().code));
     const QFont font = faceFont(Face::Second, QFont::DemiBold), small = faceFont(Face::Small);

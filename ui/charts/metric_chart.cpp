@@ -327,8 +327,10 @@ void MetricChart::drawBackground(QPainter* painter, const QRectF&)
 {
     const Tokens& tokens = tokensFor(this);
     painter->fillRect(rect(), tokens.base);
-    drawHairline(*painter, rect(), Qt::RightEdge, tokens.line);
-    drawHairline(*painter, rect(), Qt::BottomEdge, tokens.line);
+    if (m_plot.hasHeadline) { // a cell of a ruled grid
+        drawHairline(*painter, rect(), Qt::RightEdge, tokens.line);
+        drawHairline(*painter, rect(), Qt::BottomEdge, tokens.line);
+    }
     const ChartLabels layout = labels();
     if (m_selectionStart && m_crosshair) {
         QRectF selection = layout.plotArea();

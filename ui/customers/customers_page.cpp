@@ -34,6 +34,7 @@ CustomersPage::CustomersPage(Session* session)
     summary()->setMinimumWidth(px(340));
     splitter()->setSizes({px(1'000), px(360)});
     connect(table(), &RecordTable::activated, this, &CustomersPage::openRow);
+    table()->setFillingColumn(u"event"_s);
     summary()->hide();
     m_sinceRead.start();
     start();

@@ -133,13 +133,12 @@ StateWord rowState(const Row& row)
 
 QVector<Column> timelineColumns()
 {
-    return {
-        {u"event"_s, Texts::tr("Invoice and requests"), ColumnKind::Text, 204, false, false, false},
-        {u"time"_s, Texts::tr("Time"), ColumnKind::Time, 130, false, false, false},
-        {.id = u"key"_s, .title = Texts::tr("Idempotency key"), .kind = ColumnKind::Key, .width = 130, .dropOrder = 1},
-        {u"state"_s, Texts::tr("Status or response"), ColumnKind::State, 160},
-        {u"amount"_s, Texts::tr("Net paid"), ColumnKind::Money, 88},
-        {u"currency"_s, {}, ColumnKind::Currency, 44}};
+    return {{u"event"_s, Texts::tr("Invoice and requests"), ColumnKind::Text, 204, false, false, false},
+            {u"time"_s, Texts::tr("Time"), ColumnKind::Time, 130, false, false, false},
+            {.id = u"key"_s, .title = Texts::tr("Key"), .kind = ColumnKind::Key, .width = 130, .dropOrder = 1},
+            {u"state"_s, Texts::tr("Status or response"), ColumnKind::State, 160},
+            {u"amount"_s, Texts::tr("Net paid"), ColumnKind::Money, 88},
+            {u"currency"_s, {}, ColumnKind::Currency, 44}};
 }
 
 QString linkOfRow(const QString& rowId)

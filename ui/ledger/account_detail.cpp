@@ -87,7 +87,7 @@ QLayout* AccountDetail::buildHead()
     head->setContentsMargins(px(8), px(12), px(16), px(8));
     head->setSpacing(px(8));
     m_headline->setElided(true);
-    m_asOf->setFixedWidth(px(210));
+    m_asOf->setFixedWidth(px(250));
     m_export->setLineIcon(Icon::Export);
     for (QWidget* part : QWidgetList{m_back, m_id, m_headline, m_marks, m_period, m_statement})
         head->addWidget(part, part == m_headline ? 1 : 0);
@@ -157,6 +157,7 @@ void AccountDetail::makeTables()
     m_model->setNow(m_session->serverNowUs());
     m_table = new RecordTable(tr("Ledger"));
     m_table->setModel(m_model);
+    m_table->setFillingColumn(u"other"_s);
     m_table->setStateKey(u"ledger"_s);
     m_table->setSort(u"time"_s, Qt::DescendingOrder);
     m_table->mainView()->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -165,6 +166,7 @@ void AccountDetail::makeTables()
     m_held->setNow(m_session->serverNowUs());
     m_holds = new RecordTable(tr("Reservations"));
     m_holds->setModel(m_held);
+    m_holds->setFillingColumn(u"reason"_s);
     m_holds->setStateKey(u"reservations"_s);
     m_holds->mainView()->setMinimumHeight(1); // its place is as high as its rows
     m_holdsPlace->layout()->addWidget(m_holds);

@@ -93,6 +93,7 @@ AccountsPage::AccountsPage(Session* session)
     header().row->addWidget(views());
     column()->addWidget(m_books);
     splitter()->widget(0)->setMaximumWidth(QWIDGETSIZE_MAX);
+    table()->setFillingColumn(u"owner"_s);
     detail()->hide();
     // Through the window, which remembers the list for Back.
     const auto openRow = [this](const QString& id) { Q_EMIT recordWanted(u"accounts"_s, id); };

@@ -220,7 +220,10 @@ private:
     }
 
     int axisOf(const SequenceLine& line) const { return isArrow(line) ? labelBox(line).bottom() + px(4) : px(11); }
-    int heightOf(const SequenceLine& line) const { return labelBox(line).bottom() + (isArrow(line) ? px(9) : px(4)); }
+    int heightOf(const SequenceLine& line) const
+    {
+        return labelBox(line).bottom() + (isArrow(line) ? px(9) : px(4)) + m_diagram->m_spread;
+    }
 
     QRect ringOf(const QVector<SequenceLine>& lines, const QRect& row) const
     {
@@ -229,7 +232,8 @@ private:
             left = std::min(left, spanOf(line).first);
             right = std::max(right, spanOf(line).second);
         }
-        return {QPoint(left - px(14), row.top()), QPoint(std::min(right + px(14), row.right() - 1), row.bottom())};
+        return {QPoint(left - px(14), row.top()),
+                QPoint(std::min(right + px(14), row.right() - 1), row.bottom() - m_diagram->m_spread)};
     }
 
     void paintTime(QPainter& painter, int row, int axis) const
@@ -311,6 +315,7 @@ void SequenceDiagram::setSteps(const QVector<SequenceStep>& steps)
         m_model->setData(m_model->index(row, 0), formatter().full(steps.at(row).atUs), Qt::AccessibleDescriptionRole);
     }
     const bool wasAtEnd = verticalScrollBar()->value() == verticalScrollBar()->maximum();
+    spreadLines();
     doItemsLayout();
     m_heads->update();
     if (m_followsEnd && wasAtEnd)
@@ -353,6 +358,20 @@ void SequenceDiagram::paintEvent(QPaintEvent* event)
     QListView::paintEvent(event);
 }
 
+// A diagram that is still growing keeps its spacing, so that its arrows do not move.
+void SequenceDiagram::spreadLines()
+{
+    m_spread = 0;
+    int room = viewport()->height() - px(24);
+    qsizetype lines = 0;
+    for (int row = 0; row < m_steps.size() && room > 0; ++row) {
+        room -= itemDelegate()->sizeHint({}, m_model->index(row, 0)).height();
+        lines += m_steps.at(row).lines.size();
+    }
+    if (lines > 0 && !m_followsEnd)
+        m_spread = std::clamp(room / static_cast<int>(lines), 0, px(16));
+}
+
 void SequenceDiagram::placeHeads()
 {
     setViewportMargins(0, px(kHeadsHeight), 0, 0);
@@ -363,6 +382,7 @@ void SequenceDiagram::resizeEvent(QResizeEvent* event)
 {
     QListView::resizeEvent(event);
     placeHeads();
+    spreadLines();
     scheduleDelayedItemsLayout(); // labels wrap to the width
 }
 

@@ -60,6 +60,7 @@ private:
     };
     Columns columns() const;
     void placeHeads();
+    void spreadLines();
 
     QVector<SequenceStep> m_steps;
     QVector<std::optional<ui::Shape>> m_statesBefore; // of each step, and then the last one
@@ -67,6 +68,7 @@ private:
     QStandardItemModel* m_model;
     Heads* m_heads;
     bool m_followsEnd = false;
+    int m_spread = 0; // added below each line of a short history
 };
 
 } // namespace tekil::ui

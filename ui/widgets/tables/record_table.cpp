@@ -475,12 +475,13 @@ void RecordTable::applyColumns()
         m_dropped.insert(columns.at(column).id);
         needed -= widthOf(column);
     }
+    const int spare = m_widths.isEmpty() ? std::max(0, m_main->viewport()->width() - needed - px(8)) : 0;
     for (int i = 0; i < columns.size(); ++i) {
         const bool hidden = m_hidden.contains(columns.at(i).id) || m_dropped.contains(columns.at(i).id);
         m_main->setColumnHidden(i, hidden);
         m_frozen->setColumnHidden(i, hidden || !columns.at(i).frozen);
         if (!hidden)
-            m_main->setColumnWidth(i, widthOf(i));
+            m_main->setColumnWidth(i, widthOf(i) + (columns.at(i).id == m_filling ? spare : 0));
         if (!hidden && columns.at(i).frozen)
             m_frozen->setColumnWidth(i, widthOf(i));
     }

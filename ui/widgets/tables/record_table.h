@@ -46,6 +46,8 @@ public:
     // Order, widths and hidden columns are kept in QSettings under this name and a hash of the column ids.
     void setStateKey(const QString& page);
     void resetColumns();
+    // Spare width goes to this column instead of the last one, until the reader sizes a column.
+    void setFillingColumn(const QString& columnId) { m_filling = columnId; }
     void setDensity(Density density);
     void showAsCards(QAbstractItemDelegate* delegate, int height); // one column, no header; px at 96 dpi
     void setEmptyText(const EmptyText& text);
@@ -129,7 +131,7 @@ private:
     TableNotice* m_notice;
     Button* m_newRows;
     QMenu* m_columnMenu = nullptr;
-    QString m_stateKey;
+    QString m_stateKey, m_filling;
     EmptyText m_empty;
     Density m_density = Density::Normal;
     int m_cardHeight = 0;
