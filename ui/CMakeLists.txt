@@ -46,7 +46,7 @@ tekil_room(tekil_ui_bench ui/bench tekil_ui)
 find_package(Qt6 REQUIRED COMPONENTS LinguistTools)
 set(translations "${CMAKE_SOURCE_DIR}/resources/translations")
 set(resources "${CMAKE_CURRENT_BINARY_DIR}/resources")
-file(GLOB help CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/help/*.md")
+file(GLOB help CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/help/*.md" "${CMAKE_SOURCE_DIR}/resources/help/*.png")
 set(qrc "<RCC>\n<qresource prefix=\"/translations\">\n")
 foreach(language en tr)
   add_custom_command(

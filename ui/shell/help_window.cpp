@@ -58,12 +58,19 @@ HelpWindow::HelpWindow() : m_search(new QLineEdit), m_list(new QListWidget), m_t
     connect(new QShortcut(QKeySequence::Find, this), &QShortcut::activated, this, [this] { m_search->setFocus(); });
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setOpenLinks(false);
+    m_text->document()->setResourceProvider([this](const QUrl& name) {
+        const qreal ratio = devicePixelRatioF();
+        QImage picture
+            = QImage(u":/help/"_s + name.path()).scaledToWidth(qRound(px(760) * ratio), Qt::SmoothTransformation);
+        picture.setDevicePixelRatio(ratio);
+        return QVariant(picture);
+    });
     m_text->document()->setDocumentMargin(px(20));
     connect(m_text, &QTextBrowser::anchorClicked, this, [this](const QUrl& link) {
         load(link.toString().section(u'.', 0, 0));
         fillList();
     });
-    resize(px(940), px(680));
+    resize(px(1'120), px(680));
 }
 
 void HelpWindow::fillList()

@@ -86,6 +86,20 @@ private Q_SLOTS:
         QCOMPARE(unread, QStringList());
     }
 
+    void theGuideShowsTheOverviewAndAKeyHistory()
+    {
+        for (const Language language : {Language::English, Language::Turkish})
+            for (const QString& page : {u"overview"_s, u"record"_s}) {
+                setLanguage(language);
+                HelpWindow::open(page);
+                const QTextDocument* text = shownGuide()->document();
+                const QTextCursor at = text->find(QString(QChar::ObjectReplacementCharacter));
+                const QUrl name(at.charFormat().toImageFormat().name());
+                QCOMPARE(name.path(), page + (language == Language::Turkish ? u".tr.png"_s : u".en.png"_s));
+                QCOMPARE(text->resource(QTextDocument::ImageResource, name).value<QImage>().width(), px(760));
+            }
+    }
+
     void searchIgnoresCaseAndDiacriticsAndOpensTheSection()
     {
         setLanguage(Language::Turkish);
