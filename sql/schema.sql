@@ -1182,6 +1182,34 @@ CREATE TABLE fetched_row (
 );
 CREATE INDEX fetched_row_age ON fetched_row USING btree (provider_id, fetched_at);
 
+CREATE TABLE flow_open (
+    operation_id uuid NOT NULL,
+    at timestamp with time zone NOT NULL,
+    provider_id bigint NOT NULL,
+    path text COLLATE "C",
+    CONSTRAINT flow_open_pkey PRIMARY KEY (operation_id)
+);
+CREATE INDEX flow_open_at ON flow_open USING btree (at);
+
+CREATE TABLE flow_progress (
+    only_row boolean NOT NULL DEFAULT true,
+    counted_from timestamp with time zone,
+    counted_until timestamp with time zone,
+    checked_id uuid,
+    CONSTRAINT flow_progress_pkey PRIMARY KEY (only_row),
+    CONSTRAINT flow_progress_only_row_check CHECK (only_row)
+);
+
+CREATE TABLE flow_rollup (
+    path text COLLATE "C" NOT NULL,
+    width integer NOT NULL,
+    bucket timestamp with time zone NOT NULL,
+    provider_id bigint NOT NULL,
+    items bigint NOT NULL,
+    requests bigint NOT NULL,
+    CONSTRAINT flow_rollup_pkey PRIMARY KEY (path, width, bucket, provider_id)
+) WITH (fillfactor=90);
+
 CREATE TABLE holiday (
     day date NOT NULL,
     is_half boolean NOT NULL DEFAULT false,
@@ -1375,6 +1403,7 @@ CREATE TABLE key_event (
 ) WITH (autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 CREATE INDEX key_event_first_operation ON key_event USING btree ((facts ->> 'firstOperationId'::text)) WHERE kind = 'refused'::text;
 CREATE INDEX key_event_key ON key_event USING btree (merchant_id, idempotency_key, event_id);
+CREATE INDEX key_event_repeated ON key_event USING btree (at) WHERE kind = ANY (ARRAY['replay'::text, 'duplicate'::text, 'mismatch'::text, 'refused'::text, 'takeover'::text]);
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON key_event FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 CREATE TRIGGER segment_changed AFTER INSERT ON key_event FOR EACH ROW WHEN (new.kind = ANY (ARRAY['duplicate'::text, 'replay'::text, 'mismatch'::text])) EXECUTE FUNCTION log_segment_change();
 
@@ -2422,6 +2451,7 @@ CREATE TABLE reconciliation_case (
     CONSTRAINT reconciliation_case_state_check CHECK (state = ANY (ARRAY['open'::text, 'resolved'::text]))
 );
 CREATE CONSTRAINT TRIGGER follow_hold AFTER UPDATE OF state ON reconciliation_case DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (holds_money(new.kind)) EXECUTE FUNCTION follow_hold();
+CREATE INDEX reconciliation_case_extra_charge ON reconciliation_case USING btree (opened_at) WHERE kind = ANY (ARRAY['duplicate_charge'::text, 'late_capture'::text]);
 CREATE INDEX reconciliation_case_operation ON reconciliation_case USING btree (operation_id);
 CREATE INDEX reconciliation_case_pending ON reconciliation_case USING btree (case_id) WHERE state = 'open'::text OR is_refund_due;
 CREATE INDEX reconciliation_case_subject ON reconciliation_case USING btree (subject) WHERE operation_id IS NULL;

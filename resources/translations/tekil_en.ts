@@ -469,26 +469,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::overview::OverviewPage</name>
-    <message numerus="yes">
-        <source>%n engines running</source>
-        <translation>
-            <numerusform>%n engine running</numerusform>
-            <numerusform>%n engines running</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::overview::StatusList</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n more</numerusform>
-            <numerusform>%n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::payments::PaymentsPage</name>
     <message numerus="yes">
         <source>%n payments</source>

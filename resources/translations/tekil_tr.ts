@@ -4617,10 +4617,6 @@
         <translation>Zaman</translation>
     </message>
     <message>
-        <source>Idempotency key</source>
-        <translation>Idempotency anahtarı</translation>
-    </message>
-    <message>
         <source>Withdrawal %1</source>
         <translation>Para çekme %1</translation>
     </message>
@@ -4699,6 +4695,10 @@
     <message>
         <source>Net paid</source>
         <translation>Net ödenen</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Anahtar</translation>
     </message>
 </context>
 <context>
@@ -5882,7 +5882,7 @@
     </message>
     <message>
         <source>Entry</source>
-        <translation>Kayıt</translation>
+        <translation>Tür</translation>
     </message>
     <message>
         <source>Debit</source>
@@ -6078,6 +6078,10 @@
     <message>
         <source>%1, stored for retries</source>
         <translation>%1, yinelemeler için saklandı</translation>
+    </message>
+    <message>
+        <source>response, no longer stored</source>
+        <translation>yanıt, artık saklanmıyor</translation>
     </message>
 </context>
 <context>
@@ -8095,18 +8099,6 @@
         <translation>İşlem %1</translation>
     </message>
     <message>
-        <source>stopped</source>
-        <translation>durdu</translation>
-    </message>
-    <message>
-        <source>%1 ago</source>
-        <translation>%1 önce</translation>
-    </message>
-    <message>
-        <source>for %1</source>
-        <translation>%1</translation>
-    </message>
-    <message>
         <source>Ledger not checked</source>
         <translation>Defter kontrol edilmedi</translation>
     </message>
@@ -8135,22 +8127,6 @@
         <translation>%1: kontrol yapan motor yok</translation>
     </message>
     <message>
-        <source>running</source>
-        <translation>çalışıyor</translation>
-    </message>
-    <message>
-        <source>draining</source>
-        <translation>kapanıyor</translation>
-    </message>
-    <message>
-        <source>no heartbeat</source>
-        <translation>sinyal yok</translation>
-    </message>
-    <message>
-        <source>nothing open</source>
-        <translation>açık tutar yok</translation>
-    </message>
-    <message>
         <source>posted to the ledger</source>
         <translation>deftere işlendi</translation>
     </message>
@@ -8159,22 +8135,44 @@
         <translation>kayıt yapılmadı</translation>
     </message>
     <message>
-        <source>%1 in total</source>
-        <translation>toplam %1</translation>
+        <source>%1 in flight</source>
+        <translation>%1 işlemde</translation>
     </message>
     <message>
-        <source>responding · %1</source>
-        <translation>yanıt veriyor · %1</translation>
+        <source>nothing in flight</source>
+        <translation>süren işlem yok</translation>
     </message>
     <message>
-        <source>no calls yet</source>
-        <translation>henüz çağrı yok</translation>
+        <source>1 lease taken over</source>
+        <translation>1 kilit devralındı</translation>
     </message>
     <message>
-        <source>disabled</source>
-        <comment>a provider</comment>
-        <translation>devre dışı</translation>
+        <source>%1 leases taken over</source>
+        <translation>%1 kilit devralındı</translation>
     </message>
+    <message>
+        <source>%1 at risk</source>
+        <translation>%1 riskte</translation>
+    </message>
+    <message>
+        <source>+%1 pending at providers</source>
+        <translation>+%1 sağlayıcıda bekliyor</translation>
+    </message>
+    <message>
+        <source>all resolved</source>
+        <translation>tümü çözüldü</translation>
+    </message>
+    <message>
+        <source>%1 in this period</source>
+        <translation>bu dönemde %1</translation>
+    </message>
+    <message>
+        <source>in this period</source>
+        <translation>bu dönemde</translation>
+    </message>
+</context>
+<context>
+    <name>OverviewSide</name>
     <message>
         <source>rejects authentication</source>
         <translation>kimlik doğrulamayı reddediyor</translation>
@@ -8186,6 +8184,73 @@
     <message>
         <source>not responding</source>
         <translation>yanıt vermiyor</translation>
+    </message>
+    <message>
+        <source>%1 Unknown</source>
+        <translation>%1 belirsiz</translation>
+    </message>
+    <message>
+        <source>disabled</source>
+        <comment>a provider</comment>
+        <translation>devre dışı</translation>
+    </message>
+    <message>
+        <source>files cover to %1</source>
+        <translation>dosya kapsamı: %1</translation>
+    </message>
+    <message>
+        <source>no files yet</source>
+        <translation>henüz dosya yok</translation>
+    </message>
+    <message>
+        <source>lasted %1</source>
+        <translation>%1 sürdü</translation>
+    </message>
+    <message>
+        <source>still active</source>
+        <translation>sürüyor</translation>
+    </message>
+    <message>
+        <source>alarm, %1</source>
+        <translation>alarm, %1</translation>
+    </message>
+    <message>
+        <source>Latest file imported</source>
+        <translation>Son dosya alındı</translation>
+    </message>
+    <message>
+        <source>Engine started</source>
+        <translation>Motor başladı</translation>
+    </message>
+    <message>
+        <source>%1 of %2 Unknown resolved</source>
+        <translation>%2 Belirsiz, %1 çözüldü</translation>
+    </message>
+    <message>
+        <source>%1 responds again</source>
+        <translation>%1 yanıt veriyor</translation>
+    </message>
+    <message>
+        <source>nothing became Unknown</source>
+        <translation>Belirsiz kalan olmadı</translation>
+    </message>
+    <message>
+        <source>%1 approved</source>
+        <comment>an operator</comment>
+        <translation>%1 onayladı</translation>
+    </message>
+    <message>
+        <source>%1 rejected</source>
+        <comment>an operator</comment>
+        <translation>%1 reddetti</translation>
+    </message>
+    <message>
+        <source>Peak of %1 a second</source>
+        <translation>Tepe: saniyede %1</translation>
+    </message>
+    <message>
+        <source>the highest in this period</source>
+        <translation>bu dönemin en yükseği</translation>
     </message>
 </context>
 <context>
@@ -9313,10 +9378,6 @@
         <translation>Taksit sayısı</translation>
     </message>
     <message>
-        <source>Settlement line %1 names it</source>
-        <translation>Mutabakat satırı %1 bu işlemi gösteriyor</translation>
-    </message>
-    <message>
         <source>Settlement line %1 matches the refund</source>
         <translation>Mutabakat satırı %1 iadeyle eşleşti</translation>
     </message>
@@ -9361,6 +9422,10 @@
         <translation>
             <numerusform>%n olay daha var, gösterilmiyor</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Listed in settlement line %1</source>
+        <translation>Mutabakat satırı %1 içinde yer alıyor</translation>
     </message>
 </context>
 <context>
@@ -14107,6 +14172,53 @@
         <source>Close</source>
         <translation>Kapat</translation>
     </message>
+    <message>
+        <source>Demo: traffic stopped</source>
+        <translation>Demo: trafik durdu</translation>
+    </message>
+    <message>
+        <source>The workspace has reached %1 GB, or its disk is almost full</source>
+        <translation>Çalışma alanı %1 GB sınırına ulaştı veya disk dolmak üzere</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::DemoStartPage</name>
+    <message>
+        <source>Waiting for another process that uses the workspace</source>
+        <translation>Çalışma alanını kullanan başka bir işlem bekleniyor</translation>
+    </message>
+    <message>
+        <source>Preparing the database</source>
+        <translation>Veritabanı hazırlanıyor</translation>
+    </message>
+    <message>
+        <source>Adding operators, merchants and customers</source>
+        <translation>Operatörler, işyerleri ve müşteriler ekleniyor</translation>
+    </message>
+    <message>
+        <source>Processing a month of payments</source>
+        <translation>Bir aylık ödeme işleniyor</translation>
+    </message>
+    <message>
+        <source>Adding settlement files, refunds and approvals</source>
+        <translation>Mutabakat dosyaları, iadeler ve onaylar ekleniyor</translation>
+    </message>
+    <message>
+        <source>Counting the metrics</source>
+        <translation>Metrikler hesaplanıyor</translation>
+    </message>
+    <message>
+        <source>Starting the demo</source>
+        <translation>Demo başlatılıyor</translation>
+    </message>
+    <message>
+        <source>Signing in as %1</source>
+        <translation>%1 olarak oturum açılıyor</translation>
+    </message>
+    <message>
+        <source>The first start fills a local database with a month of history. The banks are simulated, and no real money moves.</source>
+        <translation>İlk açılışta yerel veritabanı bir aylık geçmişle doldurulur. Bankalar simüledir; gerçek para hareket etmez.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::Desk</name>
@@ -14371,66 +14483,49 @@
 <context>
     <name>tekil::ui::FlowDiagram</name>
     <message>
-        <source>%1 to %2: %3</source>
-        <translation>%1 → %2: %3</translation>
-    </message>
-    <message>
-        <source>Payment flow</source>
-        <translation>Ödeme akışı</translation>
-    </message>
-    <message>
-        <source>Replay</source>
-        <translation>Tekrar yanıtı</translation>
-    </message>
-    <message>
-        <source>409 In progress</source>
-        <translation>409 Sürüyor</translation>
-    </message>
-    <message>
-        <source>422 Mismatch</source>
-        <translation>422 Uyuşmazlık</translation>
-    </message>
-    <message>
-        <source>takeover</source>
-        <translation>devralma</translation>
-    </message>
-    <message>
-        <source>%1/min</source>
-        <translation>%1/dk</translation>
-    </message>
-    <message>
         <source>new key</source>
         <translation>yeni anahtar</translation>
     </message>
     <message>
-        <source>checkout</source>
-        <translation>ödeme sayfası</translation>
+        <source>Requests</source>
+        <comment>API requests</comment>
+        <translation>İstekler</translation>
     </message>
     <message>
-        <source>hold</source>
-        <translation>provizyon</translation>
+        <source>Replayed</source>
+        <translation>Tekrar yanıtı</translation>
     </message>
     <message>
-        <source>declined or expired</source>
-        <translation>reddedildi veya süresi doldu</translation>
+        <source>409 in progress</source>
+        <translation>409 işleniyor</translation>
     </message>
     <message>
-        <source>paid</source>
-        <translation>ödendi</translation>
+        <source>409 invoice paid</source>
+        <translation>409 fatura ödenmiş</translation>
     </message>
     <message>
-        <source>Also: %1</source>
-        <translation>Ayrıca: %1</translation>
+        <source>422 other payload</source>
+        <translation>422 farklı içerik</translation>
     </message>
     <message>
-        <source>Request</source>
-        <comment>an API request</comment>
-        <translation>İstek</translation>
+        <source>Checkouts and holds</source>
+        <translation>Ödeme sayfası, provizyon</translation>
     </message>
     <message>
-        <source>capture or cancel</source>
-        <comment>a hold</comment>
-        <translation>kapama veya iptal</translation>
+        <source>%1 to %2</source>
+        <translation>%2: %1</translation>
+    </message>
+    <message>
+        <source>Idempotency state machine</source>
+        <translation>Idempotency durum makinesi</translation>
+    </message>
+    <message>
+        <source>No second effect</source>
+        <translation>İkinci etki yok</translation>
+    </message>
+    <message>
+        <source>No duplicates</source>
+        <translation>Tekrar yok</translation>
     </message>
 </context>
 <context>
@@ -15097,6 +15192,49 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::ResponseList</name>
+    <message>
+        <source>replayed</source>
+        <translation>yeniden döndü</translation>
+    </message>
+    <message>
+        <source>insufficient funds</source>
+        <translation>yetersiz bakiye</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>işleniyor</translation>
+    </message>
+    <message>
+        <source>other payload</source>
+        <translation>farklı içerik</translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation>Yanıt yok</translation>
+    </message>
+    <message>
+        <source>Responses</source>
+        <translation>Yanıtlar</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>İstek</translation>
+    </message>
+    <message>
+        <source>Response</source>
+        <translation>Yanıt</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>Adet</translation>
+    </message>
+    <message>
+        <source>Body of the selected response</source>
+        <translation>Seçili yanıtın gövdesi</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::ResumeDialog</name>
     <message>
         <source>Resume withdrawals and refunds</source>
@@ -15759,14 +15897,6 @@
 <context>
     <name>tekil::ui::TryPayment</name>
     <message>
-        <source>Payment completed: %1 %2 captured. Find it under Payments.</source>
-        <translation>Ödeme tamamlandı: %1 %2 tahsil edildi. Ödemeler sayfasında bulabilirsiniz.</translation>
-    </message>
-    <message>
-        <source>Payment completed. Find it under Payments.</source>
-        <translation>Ödeme tamamlandı. Ödemeler sayfasında bulabilirsiniz.</translation>
-    </message>
-    <message>
         <source>The checkout page is ready. Open it and pay as a customer would.</source>
         <translation>Ödeme sayfası hazır. Açın ve bir müşteri gibi ödeyin.</translation>
     </message>
@@ -15853,6 +15983,130 @@
     <message>
         <source>The request was refused with HTTP status %1.</source>
         <translation>İstek, HTTP %1 durum koduyla reddedildi.</translation>
+    </message>
+    <message>
+        <source>Payment completed: %1 %2 captured.</source>
+        <translation>Ödeme tamamlandı: %1 %2 tahsil edildi.</translation>
+    </message>
+    <message>
+        <source>Payment completed.</source>
+        <translation>Ödeme tamamlandı.</translation>
+    </message>
+    <message>
+        <source>Send a payment to see its key&apos;s history here.</source>
+        <translation>Anahtar geçmişini burada görmek için bir ödeme gönderin.</translation>
+    </message>
+    <message>
+        <source>Open the record</source>
+        <translation>Kaydı aç</translation>
+    </message>
+    <message>
+        <source>Then repeat its key. This never charges again.</source>
+        <translation>Ardından anahtarını yineleyin. Bu, yeniden tahsilat yapmaz.</translation>
+    </message>
+    <message>
+        <source>Try to charge the customer twice</source>
+        <translation>Müşteriden iki kez tahsilat yapmayı deneyin</translation>
+    </message>
+    <message>
+        <source>Prepare a new payment</source>
+        <translation>Yeni ödeme hazırla</translation>
+    </message>
+    <message>
+        <source>Retry with the same key</source>
+        <translation>Aynı anahtarla yeniden dene</translation>
+    </message>
+    <message>
+        <source>Send %1 at once</source>
+        <translation>Aynı anda %1 kez gönder</translation>
+    </message>
+    <message>
+        <source>Change the amount</source>
+        <translation>Tutarı değiştir</translation>
+    </message>
+    <message>
+        <source>Lose the bank&apos;s response</source>
+        <translation>Bankanın yanıtını kaybet</translation>
+    </message>
+    <message>
+        <source>Race four payments for a balance that covers two</source>
+        <translation>İkisine yeten bakiye için dört ödemeyi yarıştır</translation>
+    </message>
+    <message>
+        <source>Waiting for the response…</source>
+        <translation>Yanıt bekleniyor…</translation>
+    </message>
+    <message>
+        <source>New key</source>
+        <translation>Yeni anahtar</translation>
+    </message>
+    <message>
+        <source>Same key</source>
+        <translation>Aynı anahtar</translation>
+    </message>
+    <message>
+        <source>Tekil replayed the stored response. The provider was not called again.</source>
+        <translation>Tekil kayıtlı yanıtı yeniden döndürdü. Sağlayıcı tekrar çağrılmadı.</translation>
+    </message>
+    <message>
+        <source>The first request is still in progress.</source>
+        <translation>İlk istek hâlâ işleniyor.</translation>
+    </message>
+    <message>
+        <source>The retry had no second effect.</source>
+        <translation>Yeniden deneme ikinci bir etki yaratmadı.</translation>
+    </message>
+    <message>
+        <source>One key, %1 times</source>
+        <translation>Tek anahtar, %1 kez</translation>
+    </message>
+    <message>
+        <source>Only one request can claim a key. The others get 409 while it is in progress, and its stored response afterwards.</source>
+        <translation>Bir anahtarı yalnızca bir istek alabilir. Diğerleri, işlem sürerken 409, sonrasında kayıtlı yanıtı alır.</translation>
+    </message>
+    <message>
+        <source>Same key, 11 %1</source>
+        <translation>Aynı anahtar, 11 %1</translation>
+    </message>
+    <message>
+        <source>The key belongs to the request for 10 %1. Nothing more was charged.</source>
+        <translation>Anahtar, 10 %1 tutarındaki isteğe ait. Ek bir tahsilat yapılmadı.</translation>
+    </message>
+    <message>
+        <source>The changed request was refused.</source>
+        <translation>Değiştirilen istek reddedildi.</translation>
+    </message>
+    <message>
+        <source>New key, lost response</source>
+        <translation>Yeni anahtar, kayıp yanıt</translation>
+    </message>
+    <message>
+        <source>The bank&apos;s response was lost. Tekil keeps such a payment Unknown, and asks the bank instead of charging again.</source>
+        <translation>Bankanın yanıtı kayboldu. Tekil böyle bir ödemeyi Belirsiz tutar ve yeniden tahsil etmek yerine bankaya sorar.</translation>
+    </message>
+    <message>
+        <source>Could not open an account for the race.</source>
+        <translation>Yarış için hesap açılamadı.</translation>
+    </message>
+    <message>
+        <source>Check that the demo&apos;s engine is running.</source>
+        <translation>Demo motorunun çalıştığını kontrol edin.</translation>
+    </message>
+    <message>
+        <source>Four keys, one account</source>
+        <translation>Dört anahtar, tek hesap</translation>
+    </message>
+    <message>
+        <source>Account %1 had 20 %2. Each payment reserves its money first, so the account cannot be overdrawn.</source>
+        <translation>Hesap %1 bakiyesi 20 %2 idi. Her ödeme önce tutarını bloke eder; bu yüzden hesap eksiye düşemez.</translation>
+    </message>
+    <message>
+        <source>Completed: %1. Declined: %2.</source>
+        <translation>Tamamlanan: %1. Reddedilen: %2.</translation>
+    </message>
+    <message>
+        <source>Status check</source>
+        <translation>Durum kontrolü</translation>
     </message>
 </context>
 <context>
@@ -18788,12 +19042,176 @@
         <translation>finance1 olarak iade onaylayın</translation>
     </message>
     <message>
-        <source>Read a key&apos;s history</source>
-        <translation>Anahtar geçmişini okuyun</translation>
-    </message>
-    <message>
         <source>Dismiss</source>
         <translation>Kapat</translation>
+    </message>
+    <message>
+        <source>Read a key&apos;s history, as support1</source>
+        <translation>support1 olarak anahtar geçmişini okuyun</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::overview::FlowPage</name>
+    <message>
+        <source>Duplicates stopped today</source>
+        <translation>Bugün durdurulan tekrarlar</translation>
+    </message>
+    <message>
+        <source>All double charges</source>
+        <translation>Tüm çift çekimler</translation>
+    </message>
+    <message>
+        <source>No requests yet.</source>
+        <translation>Henüz istek yok.</translation>
+    </message>
+    <message>
+        <source>Requests appear here when a merchant sends one.</source>
+        <translation>Bir işyeri istek gönderdiğinde burada görünür.</translation>
+    </message>
+    <message>
+        <source>Nothing matches %1.</source>
+        <translation>%1 ile eşleşen kayıt yok.</translation>
+    </message>
+    <message>
+        <source>Press Esc to clear the filter.</source>
+        <translation>Filtreyi temizlemek için Esc&apos;ye basın.</translation>
+    </message>
+    <message>
+        <source>Clear filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 requests; repeats of one key share a row</source>
+        <translation>%1: %2 istek; bir anahtarın tekrarları aynı satırdadır</translation>
+    </message>
+    <message>
+        <source>Requests: %1 · Rows: %2</source>
+        <translation>İstek: %1 · Satır: %2</translation>
+    </message>
+    <message>
+        <source>field:value, for example flow:replay created:today</source>
+        <translation>alan:değer, örneğin flow:replay created:today</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <comment>API requests</comment>
+        <translation>İstekler</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::overview::FlowSource</name>
+    <message>
+        <source>All requests</source>
+        <translation>Tüm istekler</translation>
+    </message>
+    <message>
+        <source>New operations</source>
+        <translation>Yeni işlemler</translation>
+    </message>
+    <message>
+        <source>Duplicates stopped</source>
+        <translation>Durdurulan tekrarlar</translation>
+    </message>
+    <message>
+        <source>Lease taken over</source>
+        <translation>Kilit devralındı</translation>
+    </message>
+    <message>
+        <source>Double charge</source>
+        <translation>Çift çekim</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <comment>which rows</comment>
+        <translation>Göster</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Sonuç</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <comment>API requests</comment>
+        <translation>İstekler</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zaman</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Operation</source>
+        <translation>İşlem</translation>
+    </message>
+    <message>
+        <source>Idempotency key</source>
+        <translation>Idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>New key</source>
+        <translation>Yeni anahtar</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::overview::Headline</name>
+    <message>
+        <source>checked %1 ago</source>
+        <translation>%1 önce kontrol edildi</translation>
+    </message>
+    <message>
+        <source>no check has run yet</source>
+        <translation>henüz kontrol yapılmadı</translation>
+    </message>
+    <message>
+        <source>request</source>
+        <comment>after 1</comment>
+        <translation>istek</translation>
+    </message>
+    <message>
+        <source>requests</source>
+        <comment>after a number</comment>
+        <translation>istek</translation>
+    </message>
+    <message>
+        <source>operation</source>
+        <comment>after 1</comment>
+        <translation>işlem</translation>
+    </message>
+    <message>
+        <source>operations</source>
+        <comment>after a number</comment>
+        <translation>işlem</translation>
+    </message>
+    <message>
+        <source>duplicate stopped</source>
+        <translation>tekrar durduruldu</translation>
+    </message>
+    <message>
+        <source>duplicates stopped</source>
+        <translation>tekrar durduruldu</translation>
+    </message>
+    <message>
+        <source>double charge found</source>
+        <translation>çift çekim bulundu</translation>
+    </message>
+    <message>
+        <source>double charges found</source>
+        <translation>çift çekim bulundu</translation>
     </message>
 </context>
 <context>
@@ -18803,71 +19221,57 @@
         <translation>Genel bakış</translation>
     </message>
     <message>
-        <source>%1 payments</source>
-        <translation>%1 ödeme</translation>
-    </message>
-    <message>
         <source>loading</source>
         <translation>yükleniyor</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n engines running</source>
-        <translation>
-            <numerusform>%n motor çalışıyor</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Live payments</source>
-        <translation>Anlık ödemeler</translation>
-    </message>
-    <message>
-        <source>last minute; thicker lines carry more payments</source>
-        <translation>son bir dakika; çizgi kalınlığı ödeme adedini gösterir</translation>
-    </message>
-    <message>
-        <source>Show payments</source>
-        <translation>Ödemeleri göster</translation>
-    </message>
-    <message>
-        <source>Show payments of the whole range</source>
-        <translation>Tüm aralığın ödemelerini göster</translation>
-    </message>
-    <message>
-        <source>1 payment</source>
-        <translation>1 ödeme</translation>
-    </message>
-    <message>
-        <source>Charged today</source>
-        <translation>Bugün tahsil edilen</translation>
-    </message>
-    <message>
-        <source>Nothing yet</source>
-        <translation>Henüz yok</translation>
     </message>
     <message>
         <source>Providers</source>
         <translation>Sağlayıcılar</translation>
     </message>
     <message>
-        <source>Engines</source>
-        <translation>Motorlar</translation>
+        <source>Idempotency state machine</source>
+        <translation>Idempotency durum makinesi</translation>
     </message>
     <message>
-        <source>None in the last 24 hours</source>
-        <translation>Son 24 saatte yok</translation>
+        <source>bands count this period; Processing, holds and Unknown show what is there now</source>
+        <translation>şeritler bu dönemi sayar; İşleniyor, provizyon ve Belirsiz şu anı gösterir</translation>
     </message>
     <message>
-        <source>all engines</source>
-        <translation>tüm motorlar</translation>
+        <source>success · p95</source>
+        <translation>başarı · p95</translation>
+    </message>
+    <message>
+        <source>None yet</source>
+        <translation>Henüz yok</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Neler oldu</translation>
+    </message>
+    <message>
+        <source>Nothing in this period</source>
+        <translation>Bu dönemde olay yok</translation>
+    </message>
+    <message>
+        <source>%1 +%2 more</source>
+        <comment>currencies</comment>
+        <translation>%1 +%2 daha</translation>
+    </message>
+    <message>
+        <source>counted so far: %1</source>
+        <translation>şu ana kadar sayılan: %1</translation>
+    </message>
+    <message>
+        <source>Period: %1</source>
+        <translation>Dönem: %1</translation>
     </message>
 </context>
 <context>
-    <name>tekil::ui::overview::StatusList</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n motor daha</numerusform>
-        </translation>
+    <name>tekil::ui::overview::SideList</name>
+    <message>
+        <source>%1 of %2</source>
+        <comment>rows shown</comment>
+        <translation>%1 / %2</translation>
     </message>
 </context>
 <context>
