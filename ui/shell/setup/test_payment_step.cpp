@@ -10,19 +10,19 @@ namespace tekil::ui {
 
 TestPaymentStep::TestPaymentStep(EmbeddedEngine* engine, const FirstRunResult& result, const KeyHistory& history)
 {
-    constexpr int kColumns = 3;
+    constexpr int kColumns = 2; // of passwords
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(px(16));
     auto* secrets = new QGridLayout;
     column->addLayout(secrets);
-    const auto add = [secrets](const QString& caption, const QString& secret) {
-        secrets->addWidget(new CopyBox(caption, secret), secrets->count() / kColumns, secrets->count() % kColumns);
-    };
     for (const auto& [login, password] : result.passwords)
-        add(tr("Password of %1").arg(login), password);
-    if (!result.apiKey.isEmpty())
-        add(tr("The merchant's API key"), result.apiKey);
+        secrets->addWidget(new CopyBox(tr("Password of %1").arg(login), password), secrets->count() / kColumns,
+                           secrets->count() % kColumns);
+    if (!result.apiKey.isEmpty()) {
+        secrets->addWidget(new CopyBox(tr("The merchant's API key"), result.apiKey), 0, kColumns);
+        secrets->setColumnMinimumWidth(kColumns, px(440));
+    }
     if (!result.canPay(*engine)) {
         column->addStretch(1);
         return;
