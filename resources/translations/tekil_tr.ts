@@ -4342,6 +4342,14 @@
         <source>%1 requests made one operation.</source>
         <translation>%1 istek tek bir işlem oluşturdu.</translation>
     </message>
+    <message>
+        <source>Charged twice: another payment of this invoice took %1 as well</source>
+        <translation>İki kez tahsil edildi: bu faturanın başka bir ödemesi de %1 çekti</translation>
+    </message>
+    <message>
+        <source>Summary links that payment.</source>
+        <translation>O ödemenin bağlantısı Özet sekmesindedir.</translation>
+    </message>
 </context>
 <context>
     <name>ChartLabels</name>

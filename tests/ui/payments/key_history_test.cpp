@@ -149,6 +149,19 @@ private Q_SLOTS:
         }
     }
 
+    void aLateChargeOfTheSameInvoiceIsNotCalledOnce()
+    {
+        const std::string failed = m_console->seed().payment("Failed", "77", 700),
+                          paid = m_console->seed().payment("Completed", "77b", 700);
+        m_console->sql(
+            "set session_replication_role = replica; update tekil.payment set merchant_id = 1, invoice_id = '77'");
+        open(paid);
+        QCOMPARE(answer(), u"Charged once: 7.00 TRY"_s);
+        m_console->settlement().file("friday.csv", {{"sale", failed, "BNK-3", 700}});
+        open(paid);
+        QCOMPARE(answer(), u"Charged twice: another payment of this invoice took 7.00 TRY as well"_s);
+    }
+
     void twoInvoicesOfOneAmountNameEachOther()
     {
         const std::string first = m_console->seed().payment("Completed", "77"),

@@ -1,5 +1,6 @@
 #include "ui/records/history/charge_answer.h"
 
+#include "ui/records/actions/provider_evidence.h"
 #include "ui/records/history/event_words.h"
 #include "ui/records/history/history_steps.h"
 #include "ui/records/operation/dispute_text.h"
@@ -98,6 +99,16 @@ std::optional<ChargeAnswer> extraChargeAnswer(const PaymentRecord& record)
     return ChargeAnswer{BandKind::Failed, sentence, AnswerText::tr("The extra charge is not refunded yet.")};
 }
 
+// What the customer still pays for another payment of the invoice, such as a failed one that was charged after all.
+QString otherChargeOf(const PaymentRecord& record)
+{
+    for (const KeyEvent& event : record.events)
+        if (event.kind == u"invoice_payment" && event.facts.value(u"netMinor").toInteger() > 0)
+            return actions::moneyIn(
+                {{u"amountMinor"_s, event.facts.value(u"netMinor")}, {u"currency"_s, event.facts.value(u"currency")}});
+    return {};
+}
+
 ChargeAnswer paymentAnswer(const PaymentRecord& record, const QString& similarInvoice)
 {
     const QString amount = amountText(record.amount());
@@ -117,6 +128,10 @@ ChargeAnswer paymentAnswer(const PaymentRecord& record, const QString& similarIn
                            || (record.state == PaymentState::Completed && record.shownStatus != u"CorrectedFailed");
     if (!isCharged)
         return {BandKind::Quiet, AnswerText::tr("Not charged by this payment"), {}};
+    if (const QString other = otherChargeOf(record); !other.isEmpty() && record.cost.netMinor > 0)
+        return {BandKind::Failed,
+                AnswerText::tr("Charged twice: another payment of this invoice took %1 as well").arg(other),
+                AnswerText::tr("Summary links that payment.")};
     if (!similarInvoice.isEmpty())
         return {
             BandKind::Warning,

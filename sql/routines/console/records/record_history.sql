@@ -1,4 +1,4 @@
--- needs: console/records/record console/payments/key_requests records/invoice_payments records/settled_events records/dispute_events
+-- needs: console/records/record console/payments/key_requests records/invoice_payments cost/payment_cost records/settled_events records/dispute_events
 -- The events of a record, in no order. A payment also has the requests under the keys of its refunds, captures and cancellations, whose
 -- facts name that operation in `of`, and an event invoice_payment for each other payment of its invoice. A request that got the stored
 -- response has its responseStatus while the key is kept. The events `report` and `correction` show how the provider revised it,
@@ -45,7 +45,8 @@ begin
           from child c cross join lateral console.key_requests(r.merchant_id, c.key) e
          where e.kind in ('replay', 'duplicate', 'mismatch', 'refusal', 'refused')
         union all
-        select 'invoice_payment', jsonb_build_object('status', coalesce(o.stage, o.status)),
+        select 'invoice_payment', jsonb_build_object('status', coalesce(o.stage, o.status), 'currency', o.currency,
+                                                     'netMinor', (tekil.payment_cost(o)).net_minor),
                (extract(epoch from o.created_at) * 1000000)::bigint, 0, o.operation_id, null, o.idempotency_key collate "default", r.merchant
           from tekil.invoice_payments(id) o
         union all
