@@ -19109,6 +19109,10 @@
         <comment>API requests</comment>
         <translation>İstekler</translation>
     </message>
+    <message>
+        <source>Changed requests today</source>
+        <translation>Bugünün değişmiş istekleri</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::overview::FlowSource</name>

@@ -21,6 +21,7 @@ QString flowIn(const QString& filter)
 QVector<PresetView> flowPresets()
 {
     return {{FlowPage::tr("Duplicates stopped today"), u"flow:duplicates created:today"_s},
+            {FlowPage::tr("Changed requests today"), u"flow:mismatch created:today"_s},
             {FlowPage::tr("All double charges"), u"flow:double_charge"_s}};
 }
 

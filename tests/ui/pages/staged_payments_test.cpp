@@ -6,6 +6,7 @@
 #include "ui/lists/list_page.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/history/history_steps.h"
+#include "ui/widgets/diagrams/flow_diagram.h"
 #include "ui/widgets/inputs/action_bar.h"
 
 #include <QMenu>
@@ -72,11 +73,14 @@ private Q_SLOTS:
         seed.endStep(canceled, "captured");
         seed.startStep(capturing, "capture");
         m_window = m_console->signInAt(u"overview"_s, u"operations1"_s);
-        auto* authorized = m_window->page()->findChild<QAbstractButton*>(u"Authorized"_s);
-        QTRY_COMPARE(authorized->text().simplified(), u"Authorized 2"_s);
+        QAbstractButton* held = m_window->page()->findChild<FlowDiagram*>()->node(FlowNode::Held);
+        QTRY_VERIFY2(held->accessibleName().contains(QRegularExpression(u"^Checkouts and holds\\W+3\\b"_s)),
+                     qPrintable(held->accessibleName()));
         shootScreens(*m_window, u"staged-overview"_s);
-        authorized->click();
-        QTRY_COMPARE(listed({}), u"held soon"_s);
+        held->click();
+        QTRY_COMPARE(list()->model()->rowCount(), 3);
+        m_window->showPage(u"payments"_s);
+        QTRY_COMPARE(listed(u"state:authorized"_s), u"held soon"_s);
         QTRY_COMPARE(listed(u"state:awaiting_customer"_s), u"page"_s);
         QTRY_COMPARE(listed(u"state:canceled"_s), u"canceled"_s);
         QTRY_COMPARE(listed(u"state:failed"_s), u"declined"_s);

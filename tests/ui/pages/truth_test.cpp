@@ -212,8 +212,8 @@ private Q_SLOTS:
             "set session_replication_role = replica; update tekil.payment set customer_id = 'C-1', merchant_id = "
             "case invoice_id when '79' then (select max(merchant_id) from tekil.merchant) else merchant_id end");
         openPayment(first, u"support1"_s);
-        QScrollBar* bar
-            = qobject_cast<QScrollArea*>(inspector()->findChild<QStackedWidget*>()->widget(0))->verticalScrollBar();
+        QScrollBar* bar = qobject_cast<QScrollArea*>(inspector()->findChild<QStackedWidget*>()->currentWidget())
+                              ->verticalScrollBar();
         QTRY_VERIFY_WITH_TIMEOUT(bar->maximum() > 0, kWait);
         QVERIFY(inspector()->findChild<payments::CustomerBlock*>()->y() < px(20));
         bar->setValue(bar->maximum());
@@ -222,7 +222,8 @@ private Q_SLOTS:
         QCOMPARE(bar->value(), 0);
         inspector()->acts()->button(u"customer"_s)->click();
         QCOMPARE(m_window->page()->id(), u"customers"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(static_cast<ListPage*>(m_window->page())->model()->rowCount(), 2, kWait);
+        // Two invoices, each with its request.
+        QTRY_COMPARE_WITH_TIMEOUT(static_cast<ListPage*>(m_window->page())->model()->rowCount(), 4, kWait);
     }
 
     void theAuditLogSaysWhoApprovedWhat()
