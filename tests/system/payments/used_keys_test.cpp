@@ -55,6 +55,26 @@ class UsedKeysTest : public QObject {
     }
 
 private Q_SLOTS:
+    void everyKindOfOperationStoresItsRetries()
+    {
+        ApiShop shop;
+        std::vector<Use> uses = useKeys(shop);
+        uses.pop_back(); // a wallet is no operation, and has no key history
+        std::string keys, expected;
+        for (const Use& use : uses) {
+            shop.postTo(use.path, use.body, use.key);
+            if (use.path == "/transfers")
+                shop.postTo(use.path, shop.transfer("4.00"), use.key);
+            keys += (keys.empty() ? "" : ",") + use.key;
+            expected += use.path == "/transfers" ? "2" : "1";
+        }
+        QVERIFY(shop.becomes(
+            "select string_agg((select count(*) from tekil.key_event where idempotency_key = k and kind in "
+            "('replay', 'duplicate', 'mismatch'))::text, '' order by n) from unnest('{"
+                + keys + "}'::text[]) with ordinality u (k, n)",
+            expected));
+    }
+
     void aRetryFindsItsResult_data()
     {
         QTest::addColumn<QString>("profile");
