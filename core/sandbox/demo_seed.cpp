@@ -101,13 +101,12 @@ Result<void> seedMerchants(db::Connection& owner, const std::vector<Secret>& mer
 {
     std::vector<std::string> names;
     for (const Secret& merchant : merchants) {
-        const auto added = payments::addMerchant(
-            owner, {.name = merchant.name,
-                    .defaultAccountId = customers.front().accountId,
-                    .provider = merchant.name == kOldBanksMerchant ? kOldBank : kModernBank,
-                    .limit = std::nullopt,
-                    .ratePerSecond = std::nullopt,
-                    .apiKey = merchant.secret});
+        const auto added = payments::addMerchant(owner, {.name = merchant.name,
+                                                         .defaultAccountId = customers.front().accountId,
+                                                         .provider = simulatedBankOf(merchant.name),
+                                                         .limit = std::nullopt,
+                                                         .ratePerSecond = std::nullopt,
+                                                         .apiKey = merchant.secret});
         if (!added && added.error().code != ErrorCode::AlreadyExists)
             return added.error();
         names.push_back(merchant.name);

@@ -20,6 +20,12 @@ inline constexpr const char* kModernBank = "bank";
 inline constexpr const char* kOldBank = "oldbank";
 inline constexpr std::string_view kOldBanksMerchant = "kargo";
 
+// The demo names this in each payment, because an administrator may have made a real provider the merchant's default.
+inline const char* simulatedBankOf(std::string_view merchant)
+{
+    return merchant == kOldBanksMerchant ? kOldBank : kModernBank;
+}
+
 struct DemoMerchant {
     std::string name;
     std::string apiKey;

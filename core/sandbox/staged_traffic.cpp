@@ -61,7 +61,8 @@ std::optional<std::string> StagedTraffic::startPayment(bool isCheckout, std::int
     body.member("invoiceId", (isCheckout ? "WEB-" : "ORD-") + std::to_string(invoice));
     body.member("amount", std::to_string(lira))
         .member("currency", payer->currency.code())
-        .member("customerId", payer->id);
+        .member("customerId", payer->id)
+        .member("provider", simulatedBankOf(kMerchant));
     if (isCheckout)
         body.raw("checkout", R"({"returnUrl":"https://shop.example/orders"})");
     else

@@ -104,6 +104,7 @@ Traffic::Payment Traffic::makePayment(const DemoMerchant& merchant)
         body.member("invoiceId", invoice);
     body.raw("amount", decimalFromMinor(minor, from.currency.exponent())).member("currency", from.currency.code());
     body.number("accountId", from.accountId).member("customerId", from.id);
+    body.member("provider", simulatedBankOf(merchant.name));
     payment.body = body.take();
     return payment;
 }

@@ -32,6 +32,11 @@ private Q_SLOTS:
         EngineLab lab;
         const auto demo = startDemo(lab);
         QVERIFY(!demo->isAtDiskLimit());
+        // An administrator may give the merchants a real provider, which the demo must never charge.
+        lab.owner("insert into tekil.provider (name, base_url, can_idempotent, can_inquiry) select 'real', base_url, "
+                  "true, true "
+                  "from tekil.provider where name = 'oldbank'; update tekil.merchant set default_provider_id = "
+                  "(select provider_id from tekil.provider where name = 'real')");
         QVERIFY(lab.becomes("select string_agg(kind || ' ' || state, ',') from tekil.action_request",
                             "reverse_payment pending", 60s));
         QVERIFY(
@@ -46,6 +51,10 @@ private Q_SLOTS:
                         " and bool_or(stage = 'Completed' and captured_minor < amount_minor)"
                         " from tekil.payment join tekil.staged_payment on payment_id = operation_id",
                         "t", 90s));
+        QCOMPARE(
+            lab.sql(
+                "select count(*) from tekil.payment join tekil.provider v using (provider_id) where v.name = 'real'"),
+            "0");
     }
 
     // The storm's 30 payments take longer than the traffic's gap and the settlement period.

@@ -106,6 +106,21 @@ private Q_SLOTS:
                      qPrintable(textsUnder(inspector)));
     }
 
+    void theTestPaymentNeverUsesAnotherProvider()
+    {
+        const QString useAsDefault
+            = u"update tekil.merchant set default_provider_id = (select provider_id from tekil.provider where name = '%1') where name = 'shop'"_s;
+        sql(u"insert into tekil.merchant_provider (provider_id, merchant_id) select default_provider_id, merchant_id "
+            "from tekil.merchant where name = 'shop' on conflict do nothing"_s);
+        sql(useAsDefault.arg(u"oldbank"_s));
+        const TryPayment* payment = tryPayment();
+        press(payment, u"retry"_s);
+        QTRY_VERIFY(!payment->paymentId().isEmpty());
+        sql(useAsDefault.arg(u"bank"_s));
+        QCOMPARE(sql(u"select provider from console.record where record_id = '%1'"_s.arg(payment->paymentId())),
+                 u"bank"_s);
+    }
+
     void aRetryIsReplayedAndAChangedAmountIsRefused()
     {
         const TryPayment* payment = tryPayment();

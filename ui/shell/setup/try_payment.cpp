@@ -182,9 +182,11 @@ Button* TryPayment::makeButton(const QString& id, const QString& text, const std
 MerchantRequest TryPayment::newPayment(const QString& members) const
 {
     const QString key = newKey();
-    return {
-        m_apiKey, key, u"/payments"_s,
-        uR"({"invoiceId": "test-%1", "amount": "10", "currency": "%2"%3})"_s.arg(key.right(8), m_currency, members)};
+    // The default provider of the demo's merchant may have been changed to a real one.
+    const QString provider = m_provider == Provider::Demo ? uR"(, "provider": "bank")"_s : QString();
+    return {m_apiKey, key, u"/payments"_s,
+            uR"({"invoiceId": "test-%1", "amount": "10", "currency": "%2"%3})"_s.arg(key.right(8), m_currency,
+                                                                                     provider + members)};
 }
 
 void TryPayment::prepare(const QString& members)
