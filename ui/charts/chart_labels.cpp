@@ -334,7 +334,9 @@ void ChartLabels::paintHeadline(QPainter& painter, const Tokens& tokens) const
     const bool asks = m_plot.metric == u"unknown_count" && !m_crosshair && m_plot.state.value > 0;
     const QColor usual = asks ? tokens.unknown : tokens.ink;
     const int used = draw(painter, m_headline, Qt::AlignLeft, text.value, faceFont(Face::Title, QFont::Bold),
-                          alarmed ? hueOf(alarmShape(m_plot.state.alarmPriority), tokens) : usual);
+                          !alarmed                          ? usual
+                          : m_plot.state.alarmPriority == 1 ? tokens.failed
+                                                            : tokens.warning);
     const QStringList marks = m_isTile ? marksAtCrosshair() : QStringList();
     drawInRoom(painter, m_headline.adjusted(used + px(8), px(6), 0, 0),
                marks.isEmpty() ? text.period : marks.join(u" · "_s), faceFont(Face::Small), tokens.ink2);

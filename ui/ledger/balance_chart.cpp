@@ -35,6 +35,7 @@ QString axisAmount(std::int64_t minor, int exponent)
 
 BalanceChart::BalanceChart(Session* session, charts::RangeBox* period) : m_session(session), m_period(period)
 {
+    link({this}); // connects the crosshair
     m_later.setSingleShot(true);
     connect(&m_later, &QTimer::timeout, this, &BalanceChart::read);
     connect(period, &charts::RangeBox::chosen, this, &BalanceChart::read);

@@ -221,6 +221,9 @@ private Q_SLOTS:
                  availableColor());
         QCOMPARE(charts::seriesPen(detail()->chart()->plot().lines.at(1).style, tokensFor(detail())).color(),
                  reservedColor());
+        QTest::keyClick(detail()->chart(), Qt::Key_Right);
+        QVERIFY2(detail()->chart()->accessibleDescription().endsWith(u"Available 8,999,989.70, Reserved 0.30"_s),
+                 qPrintable(detail()->chart()->accessibleDescription()));
         const std::int64_t now = m_window->session()->serverNowUs() / 1'000'000;
         Q_EMIT detail()->chart()->rangeSelected({now - 7 * 3'600, now - 5 * 3'600});
         QCOMPARE(levels(), u"830/200 1030/0"_s);
