@@ -4350,6 +4350,10 @@
         <source>Summary links that payment.</source>
         <translation>O ödemenin bağlantısı Özet sekmesindedir.</translation>
     </message>
+    <message>
+        <source>Account %1 was debited %2, and the adjustment did not return the difference to it.</source>
+        <translation>Hesap %1 için %2 borç kaydedildi; düzeltme farkı bu hesaba geri vermedi.</translation>
+    </message>
 </context>
 <context>
     <name>ChartLabels</name>
@@ -6090,6 +6094,14 @@
     <message>
         <source>response, no longer stored</source>
         <translation>yanıt, artık saklanmıyor</translation>
+    </message>
+    <message>
+        <source>Same reference, another key</source>
+        <translation>Aynı referans, başka anahtar</translation>
+    </message>
+    <message>
+        <source>409 reference used</source>
+        <translation>409 referans kullanılmış</translation>
     </message>
 </context>
 <context>
@@ -15240,6 +15252,10 @@
     <message>
         <source>Body of the selected response</source>
         <translation>Seçili yanıtın gövdesi</translation>
+    </message>
+    <message>
+        <source>declined</source>
+        <translation>reddedildi</translation>
     </message>
 </context>
 <context>

@@ -212,6 +212,7 @@ private Q_SLOTS:
             "set session_replication_role = replica; update tekil.payment set customer_id = 'C-1', merchant_id = "
             "case invoice_id when '79' then (select max(merchant_id) from tekil.merchant) else merchant_id end");
         openPayment(first, u"support1"_s);
+        m_window->resize(1280, 720);
         QScrollBar* bar = qobject_cast<QScrollArea*>(inspector()->findChild<QStackedWidget*>()->currentWidget())
                               ->verticalScrollBar();
         QTRY_VERIFY_WITH_TIMEOUT(bar->maximum() > 0, kWait);

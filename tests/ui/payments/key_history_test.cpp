@@ -212,6 +212,46 @@ private Q_SLOTS:
         QCOMPARE(view()->steps().at(100).text, u"501 further events are not shown"_s);
     }
 
+    void everyCallHasOneResponseAndEveryStateFollowsItsCause()
+    {
+        const StagedSeed staged(m_console->database());
+        const std::string declined = staged.hold("declined"), lost = staged.hold("lost"),
+                          settled = m_console->seed().payment("Unknown", "settled");
+        for (const auto& [hold, outcome] : {std::pair(declined, "declined"), std::pair(lost, "unknown")}) {
+            staged.startStep(hold, "capture");
+            staged.endStep(hold, outcome);
+        }
+        m_console->settlement().file("friday.csv", {{"sale", settled, "BNK-1", 100'000}});
+        for (const std::string& id : {declined, lost}) {
+            open(id);
+            QVERIFY2(drawing().filter(u"T>P"_s).size() == 2 && drawing().filter(u"P>T"_s).size() == 2,
+                     qPrintable(drawing().join(u'\n')));
+        }
+        open(settled);
+        QCOMPARE(drawing().last(2),
+                 (QStringList{u"P>T A settlement file from bank confirms the charge"_s, u"[Completed] posted once"_s}));
+
+        payments::PaymentRecord withdrawal{}; // its outcome is stored both for the call and for the withdrawal
+        withdrawal.kind = u"withdrawal"_s;
+        withdrawal.events = {{u"no_answer"_s, {}, 1, {}, {}}, {u"withdrawal"_s, {{u"step"_s, u"answer"_s}}, 1, {}, {}}};
+        view()->setRecord(withdrawal);
+        QCOMPARE(drawing().filter(u"P>T"_s).size(), 1);
+    }
+
+    void aSmallerChargeSaysWhatTheAccountStillPaid()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string id = seed.payment("Completed", "77", 81'700);
+        m_console->settlement().file("friday.csv", {{"sale", id, "bank-77", 72'900}});
+        seed.approve("finance1", seed.request("operations1", "book_difference",
+                                              m_console->sql("select case_id from tekil.reconciliation_case"), 8'800));
+        QCOMPARE(seed.executeActions(), "executed");
+        open(id);
+        QCOMPARE(answer(), u"Charged once: 729.00 TRY"_s);
+        QVERIFY2(view()->answer()->accessibleDescription().startsWith(u"Account 101 was debited 817.00 TRY"_s),
+                 qPrintable(view()->answer()->accessibleDescription()));
+    }
+
     void aHoldHasTheSameStateDiagramAsACharge()
     {
         const StagedSeed staged(m_console->database());

@@ -72,6 +72,19 @@ QString returnedStory(const PaymentRecord& record)
         .arg(inCurrencyOf(record, cost.refundedMinor + cost.chargedBackMinor), inCurrencyOf(record, cost.netMinor));
 }
 
+// The difference of a smaller charge may be posted to suspense instead of the payer's account.
+QString unreturnedStory(const PaymentRecord& record)
+{
+    const bool isCredited = std::ranges::any_of(record.laterEntries, [&](const LedgerLine& line) {
+        return line.accountId == record.accountId && line.kind == u"adjustment" && line.amountMinor > 0;
+    });
+    if (record.cost.adjustedMinor >= 0 || record.isByToken() || isCredited)
+        return {};
+    return AnswerText::tr("Account %1 was debited %2, and the adjustment did not return the difference to it.")
+        .arg(QString::number(record.accountId),
+             inCurrencyOf(record, record.cost.chargedMinor - record.cost.adjustedMinor));
+}
+
 // The same kinds as in console.customer_findings.
 bool isQuestioned(const PaymentRecord& record)
 {
@@ -138,7 +151,10 @@ ChargeAnswer paymentAnswer(const PaymentRecord& record, const QString& similarIn
             AnswerText::tr("Possibly twice: %1 was charged once here, and invoice %2 has the same amount")
                 .arg(amount, similarInvoice),
             AnswerText::tr("The merchant requested both, less than a day apart. Ask whether they are for one order.")};
-    return {BandKind::Confirmed, AnswerText::tr("Charged once: %1").arg(amount), returnedStory(record)};
+    const QString unreturned = unreturnedStory(record);
+    return {unreturned.isEmpty() ? BandKind::Confirmed : BandKind::Warning,
+            AnswerText::tr("Charged once: %1").arg(amount),
+            QString(unreturned + u' ' + returnedStory(record)).trimmed()};
 }
 
 ChargeAnswer movementAnswer(const PaymentRecord& record)

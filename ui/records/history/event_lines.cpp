@@ -76,8 +76,10 @@ Lines rejectionLines(const PaymentRecord& record, const HistoryStep& step)
 {
     if (step.event.facts.value(u"code") != u"duplicate-operation"_s)
         return {{Kind::Response, step.text, Way::ToMerchant, Tone::Failure}};
-    const Lines lines = exchange(LineText::tr("Same invoice, another key"), LineText::tr("409 invoice paid"),
-                                 Tone::Repeat);
+    const Lines lines = record.isPayment() ? exchange(LineText::tr("Same invoice, another key"),
+                                                      LineText::tr("409 invoice paid"), Tone::Repeat)
+                                           : exchange(LineText::tr("Same reference, another key"),
+                                                      LineText::tr("409 reference used"), Tone::Repeat);
     return step.event.key == record.key ? lines.mid(1) : lines;
 }
 
@@ -146,6 +148,25 @@ Lines outcomeLines(const PaymentRecord& record, const HistoryStep& step, bool is
     return lines << (hasResponse || step.event.kind == u"answer" ? responseLine(facts) : lostLine(record, step.event));
 }
 
+// A capture or cancellation has one event for the provider's response and its outcome. The payment's first call has
+// two.
+Lines stepOutcomeLines(const PaymentRecord& record, const HistoryStep& step)
+{
+    const QJsonObject& facts = step.event.facts;
+    const QString id = facts.value(u"stepId").toString(), status = facts.value(u"status").toString();
+    const auto call = std::find_if(record.attempts.rbegin(), record.attempts.rend(), [&](const Attempt& attempt) {
+        return attempt.operationId == id && attempt.startedUs <= step.atUs;
+    });
+    const bool isByOperator = std::ranges::any_of(
+        record.events, [&](const KeyEvent& other) { return other.kind == u"resolved" && other.atUs == step.atUs; });
+    if (id == record.operationId || facts.contains(u"by") || isByOperator || call == record.attempts.rend()
+        || call->state == u"not_sent")
+        return {{Kind::Note, step.text}};
+    if (status == u"Unknown" && !call->httpStatus)
+        return {{Kind::Lost, LineText::tr("no response"), Way::FromProvider, Tone::Failure}, {Kind::Note, step.text}};
+    return {{Kind::Response, step.text, Way::FromProvider, status == u"Completed" ? Tone::Success : Tone::Failure}};
+}
+
 // The events of refunds, withdrawals, captures and cancellations name their step in the facts.
 Lines operationLines(const PaymentRecord& record, const HistoryStep& step)
 {
@@ -160,10 +181,7 @@ Lines operationLines(const PaymentRecord& record, const HistoryStep& step)
     }
     if (isOwn && (part == u"started" || part == u"accepted"))
         return {stateLine(record, Shape::Processing)};
-    const bool isProviders = event.kind == u"step" && event.facts.value(u"stepId") != record.operationId
-                             && event.facts.value(u"status") == u"Completed"_s;
-    return {isProviders ? SequenceLine{Kind::Response, step.text, Way::FromProvider, Tone::Success}
-                        : SequenceLine{Kind::Note, step.text}};
+    return event.kind == u"step" ? stepOutcomeLines(record, step) : Lines{{Kind::Note, step.text}};
 }
 
 Lines webhookLines(const QJsonObject& facts)

@@ -50,6 +50,11 @@ HistoryStep& causeOf(const StateChange& change, QVector<HistoryStep>& steps)
     if (cause != steps.rend())
         return *cause;
     const auto later = std::ranges::upper_bound(steps, change.atUs, {}, &HistoryStep::atUs);
+    // An import stores its event just after the change that it made.
+    const auto file = std::find_if(later, steps.end(),
+                                   [](const HistoryStep& step) { return step.event.kind != u"webhook"; });
+    if (file != steps.end() && file->event.facts.value(u"verdict") == u"charged"_s && change.to == Shape::Completed)
+        return *file;
     return *steps.insert(later, HistoryStep{{change.atUs, {}, {}}, {}, 1, change.atUs, {}});
 }
 
@@ -115,8 +120,14 @@ QVector<StateChange> statusChangesOf(const PaymentRecord& record)
 QVector<HistoryStep> stepsOf(const PaymentRecord& record)
 {
     QVector<HistoryStep> steps = foldedSteps(record);
+    std::int64_t callEndedUs = 0;
     for (HistoryStep& step : steps) {
-        step.lines = linesOf(record, step);
+        const QString &kind = step.event.kind, part = step.event.facts.value(u"step").toString();
+        // The unusual end of a call is stored for the call and again for its operation, and is drawn once.
+        const bool isDrawn = step.atUs == callEndedUs && (part == u"answer" || part == u"inquiry");
+        step.lines = isDrawn ? QVector{SequenceLine{SequenceLine::Kind::Note, step.text}} : linesOf(record, step);
+        if (kind == u"answer" || kind == u"no_answer" || kind == u"inquiry")
+            callEndedUs = step.atUs;
         if (step.times > 1)
             step.text = StepText::tr("%1, %2 times").arg(step.text, formatter().count(step.times));
     }

@@ -33,6 +33,8 @@ QString meaningOf(const MerchantResponse& response)
         return ResponseList::tr("replayed");
     if (json[u"declineCode"] == u"insufficient_funds"_s)
         return ResponseList::tr("insufficient funds");
+    if (response.status == 402 && json[u"status"] != u"Failed"_s) // a refused capture or cancellation changes nothing
+        return ResponseList::tr("declined");
     if (const std::optional<Shape> status = statusFromName(json[u"status"].toString()))
         return wordOf(*status);
     if (problem == u"key-in-flight")
