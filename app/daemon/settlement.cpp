@@ -2,6 +2,7 @@
 
 #include "core/base/json.h"
 #include "core/db/preflight.h"
+#include "core/reconciliation/file_effects.h"
 #include "core/reconciliation/file_reading.h"
 #include "core/reconciliation/profile_store.h"
 #include "core/reconciliation/progress_text.h"
@@ -171,22 +172,6 @@ void tell(const ImportReport& report, bool preview)
         std::printf("approval required: %s\n", report.why.c_str());
 }
 
-// Everything that is due of one file. What has to wait is an engine's, which looks again.
-Result<std::map<std::string, std::int64_t>> applyAll(db::Connection& connection, std::int64_t fileId)
-{
-    const Uuid instance = Uuid::next();
-    std::map<std::string, std::int64_t> all;
-    for (bool more = true; more;) {
-        const auto applied = applyConsequences(connection, instance, fileId);
-        if (!applied)
-            return applied.error();
-        for (const auto& [name, count] : applied->outcomes)
-            all[name] += count;
-        more = applied->more && applied->looked > 0;
-    }
-    return all;
-}
-
 // Reads, maps and proves without a database.
 int readOnly(int fd, const Profile* profile, const SettlementOptions& options, bool json)
 {
@@ -235,7 +220,7 @@ int import(db::Connection& connection, int fd, const Profile* profile, const Set
     if (applies) {
         // The server's process stands back while it imports; what ends payments holds rows that others wait for.
         const auto fresh = connection.reconnect();
-        auto all = fresh ? applyAll(connection, report->fileId) : fresh.error();
+        auto all = fresh ? applyFileEffects(connection, report->fileId) : fresh.error();
         if (!all)
             return fail(
                 Error{all.error().code, "imported; an engine with the role reconcile will apply the remaining effects: "

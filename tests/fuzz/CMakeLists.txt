@@ -22,7 +22,7 @@ set(fuzz_sources
 file(GLOB adapter_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/core/providers/*/*.cpp")
 file(GLOB_RECURSE settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
   "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp")
-list(FILTER settlement_sources EXCLUDE REGEX "settlement_import|import_transaction|import_pace|line_batch|line_identity|profile_store|schema27_imports|upload_jobs|mapping_jobs|progress_text|row_confirmation|converted_rows") # what needs a database
+list(FILTER settlement_sources EXCLUDE REGEX "settlement_import|file_effects|import_transaction|import_pace|line_batch|line_identity|profile_store|schema27_imports|upload_jobs|mapping_jobs|progress_text|row_confirmation|converted_rows") # what needs a database
 list(APPEND fuzz_sources ${settlement_sources} ${adapter_sources})
 list(TRANSFORM fuzz_sources PREPEND "${CMAKE_SOURCE_DIR}/")
 
