@@ -1,5 +1,5 @@
--- Counts the metric samples of each second from $1 until $2 from the stored payments, key events and state changes. Samples that
--- an engine has taken stay. The engine's next roll-up includes the new ones.
+-- Counts the metric samples of each second from $1 until $2 from the stored payments, key events and state changes. What an
+-- engine has sampled stays, and gets the gauges that it lacks. The engine's next roll-up includes the new samples.
 with request as materialized (
     select p.created_at as at, p.merchant_id, p.provider_id, (a.operation_id is not null)::int as accepted, 1 as requests, 0 as duplicates,
            0 as conflicts, coalesce(date_part('epoch', a.ended_at - p.created_at) * 1000000, 5000)::bigint as latency_us
@@ -40,7 +40,7 @@ hot as (
               left join traffic t on (t.at, t.scope, t.subject_id) = (s.at, 'merchant', m.merchant_id)) w
      group by w.at),
 changed as (update tekil.metric_state set changed_from = least(changed_from, $1::timestamptz))
-insert into tekil.metric_sample (step_seconds, scope, at, subject_id, accepted, peak_accepted, requests, duplicates, conflicts,
+insert into tekil.metric_sample as m (step_seconds, scope, at, subject_id, accepted, peak_accepted, requests, duplicates, conflicts,
     peak_conflicts, latency, lock_wait_ms, hot_percent, unknown_payments, unknown_refunds, reconcile_age_seconds, outbox_backlog, index_bytes)
 select 1, scope, at, subject_id, coalesce(t.accepted, 0), coalesce(t.accepted, 0), coalesce(t.requests, 0), coalesce(t.duplicates, 0),
        coalesce(t.conflicts, 0), coalesce(t.conflicts, 0),
@@ -51,4 +51,11 @@ select 1, scope, at, subject_id, coalesce(t.accepted, 0), coalesce(t.accepted, 0
        -- The backlog leaves no record, so it is modelled: only a busy second has one.
        case scope when 'all' then greatest(t.accepted - 2, 0) end, case scope when 'all' then 14500000 end
   from traffic t full join gauge g using (at, scope, subject_id) left join hot h using (at)
-on conflict do nothing
+on conflict on constraint metric_sample_pkey do update
+   set lock_wait_ms = coalesce(m.lock_wait_ms, excluded.lock_wait_ms),
+       hot_percent = coalesce(m.hot_percent, excluded.hot_percent),
+       unknown_payments = coalesce(m.unknown_payments, excluded.unknown_payments),
+       unknown_refunds = coalesce(m.unknown_refunds, excluded.unknown_refunds),
+       reconcile_age_seconds = coalesce(m.reconcile_age_seconds, excluded.reconcile_age_seconds),
+       outbox_backlog = coalesce(m.outbox_backlog, excluded.outbox_backlog),
+       index_bytes = coalesce(m.index_bytes, excluded.index_bytes)

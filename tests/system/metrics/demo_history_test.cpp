@@ -312,6 +312,14 @@ private Q_SLOTS:
 
     void theEngineContinuesTheChartsAndRaisesNoAlarm()
     {
+        // The parts of an engine's first sample can fall into different seconds, which leaves these without gauges.
+        sql("select tekil.sample_transactions(now())");
+        const std::string counted = sql("select extract(epoch from now())::bigint - 3");
+        sql("select tekil.record_traffic('{" + counted + "}', '{all}', '{0}', '{7}', '{7}', '{0}', '{0}', '{null}')");
+        const std::string accepted = "select accepted from tekil.metric_sample where step_seconds = 1 and scope = 'all'"
+                                     " and at = to_timestamp("
+                                     + counted + ")";
+        const std::string acceptedBefore = sql(accepted);
         startEngine();
         const std::string start = "(select max(started_at) from tekil.engine_instance)";
         QTRY_COMPARE(sql("select count(*) from tekil.metric_task where task in ('conditions', 'thresholds', 'rollup')"
@@ -324,6 +332,7 @@ private Q_SLOTS:
                      + " - interval '1 second', '1 second') t where not exists (select from tekil.metric_sample s where"
                        " (s.step_seconds, s.scope, s.at) = (1, 'all', t) and s.unknown_payments is not null)"),
                  "0");
+        QCOMPARE(sql(accepted), acceptedBefore);
     }
 
     void aSecondStartSeedsNothing()
