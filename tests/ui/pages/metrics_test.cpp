@@ -97,7 +97,8 @@ private Q_SLOTS:
     void init()
     {
         ConsoleTest::init();
-        m_start = QDateTime::currentSecsSinceEpoch() - 90;
+        // The charts choose their buckets by the traffic in them, so the samples fill whole 10 s buckets.
+        m_start = (QDateTime::currentSecsSinceEpoch() - 90) / 10 * 10;
         record(0, 19, 1, 3, 1);
         record(40, 59, 1, 3, 1);
         record(10, 10, 2, 97, 0); // a second engine
