@@ -14,17 +14,19 @@ from pathlib import Path
 
 # Sizes count in coarse steps, so that an ordinary edit regroups nothing. The limit bounds the rebuild after an edit.
 LINES_PER_STEP = 200
-STEPS_PER_UNIT = 10
+STEPS_PER_UNIT = 25
 
 NOT_CODE = re.compile(r"""//[^\n]*|/\*.*?\*/|R"(\w*)\(.*?\)\1"|"(?:\\.|[^"\\\n])*"|(?<!\w)'(?:\\.|[^'\\\n])+'""", re.S)
 # A macro would leak into the next source, and Asio is so slow to compile that it would delay each neighbour's edits.
 ALONE = re.compile(r"^#\s*(define|undef|pragma|include <boost/(asio|beast))", re.M)
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.M)
-UNQUALIFIED = re.compile(r"(?<![\w.])(?<!->)(?<!std::)[A-Za-z_]\w*")
+UNQUALIFIED = re.compile(r"(?<![\w.])(?<!->)(?<!\w::)[A-Za-z_]\w*")
 DIRECTIVE = re.compile(r"^using namespace (?!\S*[lL]iterals;)(\S+);", re.M)
+ALIAS = re.compile(r"^using (\w+) = (.+);", re.M)
 PLAIN_ENUM = re.compile(r"^enum (?!class )[^{;]*\{([^}]*)\}", re.M)
 KEYWORD = re.compile(r"[A-Z_]{4,}|template|operator|public|private|protected|static_assert")  # or a macro
 DECORATION = re.compile(r"<[^<>]*>|\[\[[^\]]*\]\]|\bfinal\b")
+MEMBER_DEFINITION = re.compile(r"(?:(?! : )[^({=;])*\w::~?\w+ *([({=]|: )")
 DECLARED = re.compile(r"(?<![\w:])(\w+) *([({=\[;]|: |$)")
 
 
@@ -35,6 +37,7 @@ class Source:
     local_names: frozenset[str]
     mentioned: frozenset[str]
     directives: frozenset[str]
+    aliases: frozenset[tuple[str, str]]
 
 
 def declared_names(code: str, with_public_functions: bool) -> frozenset[str]:
@@ -49,9 +52,9 @@ def declared_names(code: str, with_public_functions: bool) -> frozenset[str]:
             while removed:
                 head, removed = DECORATION.subn(" ", head)
             found = DECLARED.search(head)
-            if found and not KEYWORD.fullmatch(found[1]):
+            if found and not KEYWORD.fullmatch(found[1]) and not MEMBER_DEFINITION.match(head):
                 is_function = found[2] == "(" or "(" in head[:found.start()]
-                is_public = anonymous_at is None and not re.match(r"static |const(expr)? ", line)
+                is_public = anonymous_at is None and not re.match(r"static |constexpr |const .*\bk[A-Z]", line)
                 if with_public_functions or not (is_function and is_public):
                     names.add(found[1])
         depth += line.count("{") - line.count("}")
@@ -91,17 +94,18 @@ def read(path: Path, root: Path) -> Source:
     steps = STEPS_PER_UNIT if ALONE.search(text) else text.count("\n") // LINES_PER_STEP + 1
     mentioned = frozenset(UNQUALIFIED.findall(code)).union(*map(names_in, headers_of(path, root)))
     return Source(path, steps, declared_names(code, with_public_functions=False), mentioned,
-                  frozenset(DIRECTIVE.findall(code)))
+                  frozenset(DIRECTIVE.findall(code)), frozenset(ALIAS.findall(code)))
 
 
 def can_follow(earlier: Source, later: Source) -> bool:
-    return (earlier.local_names.isdisjoint(later.mentioned) and later.local_names.isdisjoint(earlier.mentioned)
-            and earlier.directives <= later.directives)
+    shared = (earlier.local_names & later.mentioned) | (later.local_names & earlier.mentioned)
+    repeated_aliases = {name for name, _ in earlier.aliases & later.aliases}
+    return shared <= repeated_aliases and earlier.directives <= later.directives
 
 
 def units_of(sources: list[Source]) -> list[list[Source]]:
     units: list[list[Source]] = []
-    for source in sources:
+    for source in sorted(sources, key=lambda each: len(each.directives)):
         for unit in units:
             if sum(each.steps for each in [*unit, source]) <= STEPS_PER_UNIT \
                     and all(can_follow(earlier, source) for earlier in unit):

@@ -35,11 +35,26 @@ class UnityTest(unittest.TestCase):
                      local("std::vector<std::pair<int, int>>\nshared(int count);"),
                      local("template <class T>\nstruct shared final : Base {\n};"),
                      local("struct First {\n};\n\nconst char* const shared[] = {};"),
+                     local("enum shared : std::uint8_t { Id };"),
+                     local("class shared : public ui::Base {\n};"),
                      local("enum Column : int {\n    Id = 1,\n    shared\n};"),
                      "using shared = int;\n", "constexpr int shared = 1;\n", "static void shared();\n"):
             with self.subTest(text):
                 self.assertEqual(len(self.group(text, user)), 2)
                 self.assertEqual(len(self.group(user, text)), 2)
+
+    def test_names_that_cannot_clash_keep_no_sources_apart(self):
+        for first, second in (("const Row* Panel::row() const\n{\n}\n", "const int kOne = 1;\n"),
+                              ("class View::Head : public QWidget {\n};\n", "QWidget* make();\n"),
+                              ("const Flow& flow()\n{\n}\n", "int x = flow();\n"),
+                              (local("struct Kind {\n};"), "void f(Row::Kind kind);\n"),
+                              (local("using Kind = Row::Kind;"), local("using Kind = Row::Kind;"))):
+            with self.subTest(first):
+                self.assertEqual(len(self.group(first, second)), 1)
+
+    def test_constants_and_different_aliases_keep_sources_apart(self):
+        self.assertEqual(len(self.group("const Text kOne(1);\n", "int x = kOne;\n")), 2)
+        self.assertEqual(len(self.group("using Kind = Row::Kind;\n", "using Kind = Cell::Kind;\n")), 2)
 
     def test_a_name_from_an_included_header_keeps_sources_apart(self):
         self.assertEqual(len(self.group(local("int shared();"), '#include "outer.h"\n')), 1)
@@ -49,11 +64,13 @@ class UnityTest(unittest.TestCase):
 
     def test_macros_and_using_directives_do_not_leak(self):
         self.assertEqual(len(self.group("#define LIMIT 3\n", "")), 2)
-        self.assertEqual(len(self.group("using namespace tekil::http;\n", "")), 2)
+        self.assertEqual(len(self.group("using namespace tekil::http;\n", "using namespace tekil::db;\n")), 2)
+        [unit] = self.group("using namespace tekil::http;\n", "")
+        self.assertEqual(unit.read_text(), '#include "01.cpp"\n#include "00.cpp"\n')
         self.assertEqual(len(self.group("using namespace tekil::http;\n", "using namespace tekil::http;\n")), 1)
 
     def test_a_file_has_a_limited_size(self):
-        self.assertEqual(len(self.group(*["\n" * 900] * 4)), 2)
+        self.assertEqual(len(self.group(*["\n" * 2300] * 4)), 2)
 
     def test_an_ordinary_edit_rewrites_no_file(self):
         [unit] = self.group(local("int one();"), local("int two();"))
