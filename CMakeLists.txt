@@ -9,6 +9,7 @@ option(TEKIL_UI "Build the console (Qt Widgets)" ON)
 option(TEKIL_TESTS "Build the tests" ON)
 option(TEKIL_FUZZ "Build the fuzz targets, and nothing else" OFF)
 option(TEKIL_UNITY "Compile several sources at a time" ON)
+option(TEKIL_QUICK_BUILD "Optimize the console and the commands less, which compiles sooner" OFF)
 option(TEKIL_ASSERTIONS "Compile the standard library's assertions in" OFF)
 set(TEKIL_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=")
 

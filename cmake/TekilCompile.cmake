@@ -33,6 +33,8 @@ endif()
 # libstdc++ turns these off around its string code, but GCC loses such pragmas in a precompiled header.
 target_compile_options(tekil_options INTERFACE
   "$<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds;-Wno-stringop-overflow;-Wno-stringop-overread>")
+# GCC collects its garbage from 128 MB on, which a precompiled header alone exceeds. That took a tenth of the time.
+target_compile_options(tekil_options INTERFACE "$<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=786432>")
 target_include_directories(tekil_options INTERFACE "${CMAKE_SOURCE_DIR}" "${CMAKE_BINARY_DIR}/generated")
 target_compile_definitions(tekil_options INTERFACE
   BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED
@@ -73,6 +75,13 @@ function(tekil_precompile name)
   file(SHA256 "${CMAKE_SOURCE_DIR}/cmake/logging_pch.h" logging)
   file(CONFIGURE OUTPUT "CMakeFiles/${name}.dir/cmake_pch.hxx.gch.sum"
     CONTENT "${arg_HEADERS} ${Qt6_VERSION} ${qt_build} ${spdlog_VERSION} ${CLI11_VERSION} ${logging}")
+endfunction()
+
+# tekil_optimize_less(<target…>): for code that spends its time in Qt or waiting. -Og compiles it in 60% of the time.
+function(tekil_optimize_less)
+  if(TEKIL_QUICK_BUILD)
+    set_property(TARGET ${ARGN} APPEND PROPERTY COMPILE_OPTIONS -Og "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
+  endif()
 endfunction()
 
 # tekil_sources(<target> <absolute path…>): adds sources, which with TEKIL_UNITY are compiled several at a time.

@@ -1,8 +1,9 @@
 # The console's rooms. They know core/base and Qt, never the rest of the core: the link proves it.
 set(CMAKE_AUTOMOC ON)
-tekil_precompile(pch_ui LIBRARIES tekil_base Qt6::Widgets
-  HEADERS QApplication QBoxLayout QComboBox QDateTime QDialog QJsonArray QJsonDocument QJsonObject QKeyEvent QLabel
-    QLineEdit QMenu QPainter QPointer QPushButton QRegularExpression QSettings QTableView QThread QTimeZone QTimer)
+set(TEKIL_WIDGET_HEADERS QApplication QBoxLayout QComboBox QDateTime QDialog QJsonArray QJsonDocument QJsonObject QKeyEvent
+  QLabel QLineEdit QMenu QPainter QPointer QPushButton QRegularExpression QSettings QTableView QThread QTimeZone QTimer)
+set(TEKIL_WIDGET_HEADERS ${TEKIL_WIDGET_HEADERS} PARENT_SCOPE)
+tekil_precompile(pch_ui HEADERS ${TEKIL_WIDGET_HEADERS} LIBRARIES tekil_base Qt6::Widgets)
 set(TEKIL_PRECOMPILED pch_ui)
 
 tekil_room(tekil_widgets ui/widgets tekil_base Qt6::Widgets)
@@ -41,6 +42,10 @@ tekil_room(tekil_ui ui/pages tekil_ui_overview tekil_ui_inbox tekil_ui_actions t
   tekil_ui_payments tekil_ui_ledger tekil_ui_record tekil_ui_messages tekil_ui_engine tekil_ui_metrics tekil_ui_reports tekil_ui_audit
   tekil_ui_customers tekil_ui_setup tekil_ui_days tekil_ui_insights tekil_ui_transactions)
 tekil_room(tekil_ui_bench ui/bench tekil_ui)
+
+get_directory_property(libraries BUILDSYSTEM_TARGETS)
+list(REMOVE_ITEM libraries pch_ui tekil_ui_exports) # an export formats millions of cells
+tekil_optimize_less(${libraries})
 
 # Guide and translations, inside the programs. A translation file is made new by the target `translations`.
 find_package(Qt6 REQUIRED COMPONENTS LinguistTools)
