@@ -3,6 +3,7 @@
 
 #include "app/daemon/provider_access.h"
 #include "app/daemon/target.h"
+#include "core/engine/intervals.h"
 #include "core/messages/proxy.h"
 
 #include <chrono>
@@ -32,6 +33,7 @@ struct RunOptions {
     std::string dispatch = "inline";
     std::string cache; // a Redis URL; empty: no cache
     messages::Proxy proxy;
+    engine::Intervals intervals;
 };
 
 int run(const TargetOptions& target, const RunOptions& options);

@@ -55,6 +55,7 @@ engine::EngineOptions engineOptions(const RunOptions& options, std::string dsn)
     made.maxInFlight = options.maxInFlight;
     made.stepWorkers = options.stepWorkers;
     made.queueTarget = options.queueTarget;
+    made.intervals = options.intervals;
     made.lease = options.lease;
     made.broker = options.broker;
     made.proxy = options.proxy;

@@ -9,7 +9,10 @@ namespace tekil::api {
 
 class MerchantApi {
 public:
-    explicit MerchantApi(operations::Pipeline& pipeline) : m_services{pipeline}, m_directory(pipeline) {}
+    MerchantApi(operations::Pipeline& pipeline, std::chrono::milliseconds keyCacheTime)
+        : m_services{pipeline}, m_directory(pipeline, keyCacheTime)
+    {
+    }
 
     // Replays payments from this cache. Call it before the first request.
     void useCache(cache::ResponseCache& cache) { m_services.cache = &cache; }

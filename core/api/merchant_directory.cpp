@@ -10,9 +10,6 @@ namespace tekil::api {
 
 namespace {
 
-using namespace std::chrono_literals;
-
-constexpr auto kRemembered = 2s; // a disabled merchant is out after this; the claim asks the rows themselves
 constexpr std::size_t kMaxEntries = 100'000; // beyond, all are forgotten: keys that were guessed fill it too
 
 std::string bytesOf(const Sha256& hash)
@@ -46,7 +43,7 @@ void MerchantDirectory::find(std::string_view apiKey, OnMerchant onMerchant)
     {
         const std::lock_guard lock(m_mutex);
         const auto entry = m_entries.find(bytesOf(hash));
-        if (entry != m_entries.end() && bootTime() - entry->second.readAt < kRemembered) {
+        if (entry != m_entries.end() && bootTime() - entry->second.readAt < m_cacheTime) {
             found = admit(entry->second);
             remembered = true;
         }

@@ -31,7 +31,11 @@ using OnMerchant = std::function<void(Admitted)>;
 
 class MerchantDirectory {
 public:
-    explicit MerchantDirectory(operations::Pipeline& pipeline) : m_pipeline(pipeline) {}
+    // A claim reads the merchant's rows itself, so a disabled merchant cannot pay during the cache time.
+    MerchantDirectory(operations::Pipeline& pipeline, std::chrono::milliseconds cacheTime)
+        : m_pipeline(pipeline), m_cacheTime(cacheTime)
+    {
+    }
 
     // The callback runs at once where the key is remembered, else on a lane's thread.
     void find(std::string_view apiKey, OnMerchant onMerchant);
@@ -50,6 +54,7 @@ private:
     void read(const Sha256& hash, OnMerchant onMerchant);
 
     operations::Pipeline& m_pipeline;
+    const std::chrono::milliseconds m_cacheTime;
     std::mutex m_mutex;
     std::unordered_map<std::string, Entry> m_entries; // by the hash's bytes
 };

@@ -77,7 +77,8 @@ struct Engine::Impl {
         : options(std::move(given)), broker(std::move(opened)),
           background(options.dsn, jobs::batchSettings("background"), kSharedConnections, options.niceness),
           loop({.name = "engine", .threads = 1, .niceness = options.niceness}), providers(loop, options.secretsKey),
-          restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()), api(pipeline),
+          restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()),
+          api(pipeline, options.intervals.apiKeyCache),
           events(options.dsn, instance, options.niceness, options.secretsKey, providers), takeovers(pipeline),
           lostCommits(pipeline, restores),
           health(instance, pipeline.context().traffic.recorder().registry(), options.databaseDisk),
@@ -106,7 +107,7 @@ struct Engine::Impl {
                 health.checkHost();
                 return tellRefusals();
             }));
-        ownTasks.add(makeUpkeep(background, std::move(sealer), health));
+        ownTasks.add(makeUpkeep(background, options.intervals.upkeep, std::move(sealer), health));
         ownTasks.add(makeLedgerCheck(options.dsn, niceness, instance));
         ownTasks.add(std::make_unique<jobs::DatabaseTask>(
             jobs::DatabaseTask::Options{.name = "notifications", .period = 1s, .shared = &background},

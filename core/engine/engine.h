@@ -6,6 +6,7 @@
 #include "core/base/sealed_box.h"
 #include "core/base/uuid.h"
 #include "core/cache/redis_address.h"
+#include "core/engine/intervals.h"
 #include "core/http/tls.h"
 #include "core/messages/proxy.h"
 
@@ -39,6 +40,7 @@ struct EngineOptions {
     std::optional<cache::RedisAddress> cache = {};  // of final responses; only the api role uses it
     std::optional<SecretsKey> secretsKey = {}; // without it, a provider with credentials gets no payments
     messages::Proxy proxy = {}; // of webhooks and notifications
+    Intervals intervals = {};
 };
 
 struct EngineCounts {

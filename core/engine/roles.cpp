@@ -138,7 +138,8 @@ void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)
     tasks.add(every(1s, "reconcile", context, unlessHalted(context, apply)));
     if (!hasRole(options, "metrics")) // this role includes that one
         addInsights(context, tasks);
-    tasks.add(std::make_unique<SettlementFolders>(context.background, options.dsn, niceness));
+    tasks.add(
+        std::make_unique<SettlementFolders>(context.background, options.dsn, niceness, options.intervals.folderQuiet));
     tasks.add(std::make_unique<SettlementFetcher>(context.background, context.providers, options.dsn, context.instance,
                                                   niceness, [context] { return !context.pipeline.halted(); }));
     addUploads(context, tasks, niceness);

@@ -16,7 +16,6 @@ using namespace std::chrono_literals;
 using reconciliation::WatchedFolder;
 
 constexpr auto kLook = 500ms;
-constexpr auto kSettled = 2s; // a file that has not changed for so long is whole
 
 std::string number(std::int64_t count)
 {
@@ -45,15 +44,16 @@ std::string refusal(const Result<reconciliation::ImportReport>& report)
 
 } // namespace
 
-SettlementFolders::SettlementFolders(jobs::ConnectionPool& pool, const std::string& dsn, int niceness)
+SettlementFolders::SettlementFolders(jobs::ConnectionPool& pool, const std::string& dsn, int niceness,
+                                     std::chrono::milliseconds quietTime)
     : PeriodicTask({.name = "folders",
-                    .period = kLook,
+                    .period = std::min(kLook, quietTime),
                     .niceness = niceness,
                     .startsAtOnce = true,
                     .onHold = [this] { m_importer.shutDown(); },
                     .interrupt = [this] { m_importer.shutDown(); }},
                    [this] { return look(); }),
-      m_pool(pool), m_importer(dsn, reconciliation::importSettings())
+      m_quietTime(quietTime), m_pool(pool), m_importer(dsn, reconciliation::importSettings())
 {
 }
 
@@ -79,7 +79,7 @@ Result<void> SettlementFolders::look()
 
 void SettlementFolders::lookInto(const Source& source)
 {
-    WatchedFolder& folder = m_folders.try_emplace(source.folder, source.folder, kSettled).first->second;
+    WatchedFolder& folder = m_folders.try_emplace(source.folder, source.folder, m_quietTime).first->second;
     const auto taken = folder.look([&](int fd, const std::string& name) { return take(source, fd, name); });
     tell(source.folder, taken ? "" : taken.error().detail);
 }

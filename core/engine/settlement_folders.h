@@ -13,7 +13,8 @@ namespace tekil::engine {
 // hold() rolls back a running import; its file stays for the next engine.
 class SettlementFolders : public jobs::PeriodicTask {
 public:
-    SettlementFolders(jobs::ConnectionPool& pool, const std::string& dsn, int niceness);
+    SettlementFolders(jobs::ConnectionPool& pool, const std::string& dsn, int niceness,
+                      std::chrono::milliseconds quietTime);
     ~SettlementFolders() override { stop(); }
 
 private:
@@ -27,6 +28,7 @@ private:
     reconciliation::WatchedFolder::Outcome take(const Source& source, int fd, const std::string& name);
     void tell(const std::string& folder, const std::string& problem);
 
+    const std::chrono::milliseconds m_quietTime;
     jobs::ConnectionPool& m_pool; // only for the list of folders, because an import may take minutes
     jobs::JobConnection m_importer; // open only while there are files
     std::map<std::string, reconciliation::WatchedFolder> m_folders; // by path

@@ -12,7 +12,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr auto kLook = 2s;
+constexpr auto kLook = 2s; // of the ledger check
 constexpr int kFoldLooks = 5; // counters are folded at every fifth look
 // An account that differs is summed in one step, and may have millions of entries.
 constexpr auto kLongestStep = 60s;
@@ -73,10 +73,11 @@ Result<jobs::NextRun> checkLedger(Uuid instance, std::int64_t& lastProblems, db:
 
 } // namespace
 
-std::unique_ptr<jobs::PeriodicTask> makeUpkeep(jobs::ConnectionPool& pool, audit::Sealer sealer, Health& health)
+std::unique_ptr<jobs::PeriodicTask> makeUpkeep(jobs::ConnectionPool& pool, std::chrono::milliseconds period,
+                                               audit::Sealer sealer, Health& health)
 {
     return std::make_unique<jobs::DatabaseTask>(
-        jobs::DatabaseTask::Options{.name = "upkeep", .period = kLook, .shared = &pool},
+        jobs::DatabaseTask::Options{.name = "upkeep", .period = period, .shared = &pool},
         std::bind_front(foldAndSeal, std::make_shared<audit::Sealer>(std::move(sealer)), &health, 0U));
 }
 

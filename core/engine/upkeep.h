@@ -8,7 +8,8 @@
 
 namespace tekil::engine {
 
-std::unique_ptr<jobs::PeriodicTask> makeUpkeep(jobs::ConnectionPool& pool, audit::Sealer sealer, Health& health);
+std::unique_ptr<jobs::PeriodicTask> makeUpkeep(jobs::ConnectionPool& pool, std::chrono::milliseconds period,
+                                               audit::Sealer sealer, Health& health);
 std::unique_ptr<jobs::PeriodicTask> makeLedgerCheck(const std::string& dsn, int niceness, Uuid instance);
 
 } // namespace tekil::engine

@@ -9,6 +9,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
+const char* const kQuickSeals = "upkeep_interval = \"200ms\"\n";
 const char* const kNothingWaits = "select count(*) from tekil.audit_unsealed";
 
 // The line of a check in what verify printed; "" where there is none.
@@ -40,7 +41,7 @@ private Q_SLOTS:
 
 void AuditTest::whoSetsUpIsInTheLogWithoutSecrets()
 {
-    EngineLab lab;
+    EngineLab lab({.config = kQuickSeals});
     const std::string password = lab.admin({"operator", "add", "--login", "audit1", "--role", "support"}, "password");
     lab.admin({"provider", "add", "--name", "other", "--url", "http://127.0.0.1:1/x", "--capability", "none"},
               "providerId");
@@ -75,7 +76,7 @@ void AuditTest::whoSetsUpIsInTheLogWithoutSecrets()
 
 void AuditTest::aCommandThatFailsIsNotInTheLog()
 {
-    EngineLab lab;
+    EngineLab lab({.config = kQuickSeals});
     const std::string before = lab.sql("select count(*) from tekil.audit_log");
     QCOMPARE(lab.tekild({"admin", "merchant", "grant", "--name", "shop", "--account", "999999"}).exitCode, 1);
     QCOMPARE(lab.tekild({"admin", "provider", "add", "--name", "bank", "--url", "http://127.0.0.1:1", "--capability",
@@ -87,7 +88,7 @@ void AuditTest::aCommandThatFailsIsNotInTheLog()
 
 void AuditTest::anExportIsCheckedWithoutTheDatabase()
 {
-    EngineLab lab;
+    EngineLab lab({.config = kQuickSeals});
     QVERIFY(lab.engine().terminate() == 0);
     lab.admin({"operator", "add", "--login", "audit2", "--role", "support"}, "login"); // no engine seals it
     const std::string file = (lab.directory() / "audit.jsonl").string();
@@ -115,7 +116,7 @@ void AuditTest::anExportIsCheckedWithoutTheDatabase()
 
 void AuditTest::aCutEndIsFoundByTheRememberedHead()
 {
-    EngineLab lab;
+    EngineLab lab({.config = kQuickSeals});
     QVERIFY(lab.becomes(kNothingWaits, "0"));
     lab.admin({"operator", "add", "--login", "audit3", "--role", "support"}, "login");
     QVERIFY(lab.becomes(kNothingWaits, "0"));
@@ -139,7 +140,7 @@ void AuditTest::aCutEndIsFoundByTheRememberedHead()
 
 void AuditTest::aRestoreGoesOnWithTheRestoredLog()
 {
-    EngineLab lab;
+    EngineLab lab({.config = kQuickSeals});
     QVERIFY(lab.becomes(kNothingWaits, "0"));
     const std::string file = (lab.directory() / "audit.dump").string();
     QCOMPARE(lab.tekild({"workspace", "backup", file}).exitCode, 0);
@@ -169,7 +170,7 @@ void AuditTest::aRestoreGoesOnWithTheRestoredLog()
 
 void AuditTest::aBackupBroughtToAnotherPlaceStillHolds()
 {
-    EngineLab lab;
+    EngineLab lab({.config = kQuickSeals});
     QVERIFY(lab.becomes(kNothingWaits, "0"));
     const std::string file = (lab.directory() / "audit.dump").string();
     QCOMPARE(lab.tekild({"workspace", "backup", file}).exitCode, 0);
@@ -191,7 +192,7 @@ void AuditTest::aBackupBroughtToAnotherPlaceStillHolds()
 
 void AuditTest::aServersKeyIsNamedInItsConfiguration()
 {
-    EngineLab lab;
+    EngineLab lab({.config = kQuickSeals});
     QVERIFY(lab.becomes(kNothingWaits, "0"));
     const std::string dsn = lab.engine().dsn();
     const std::string key = (lab.directory() / "server.key").string();

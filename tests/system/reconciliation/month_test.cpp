@@ -78,7 +78,7 @@ public:
         = "select (select count(*) from tekil.payment where status in ('Processing', 'Unknown') and amount_minor <> "
           "2000) "
           "|| ' ' || (select count(*) from tekil.settlement_consequence where state <> 'done')";
-    EngineLab lab;
+    EngineLab lab{{.config = "folder_quiet_time = \"300ms\"\n"}};
     std::filesystem::path folder;
     int planted = 0;
     int quietDays = 0;

@@ -107,6 +107,9 @@ private Q_SLOTS:
             {"--workspace", "TEKIL_WORKSPACE", "", "workspace = ' '"},
             {"--workspace", "TEKIL_WORKSPACE", "postgres:///x", "workspace = 'service=x'"},
             {"--lease", "TEKIL_LEASE", "1s", "lease = '11m'"},
+            {"--api-key-cache", "TEKIL_API_KEY_CACHE", "3s", "api_key_cache = '1ms'"},
+            {"--folder-quiet-time", "TEKIL_FOLDER_QUIET_TIME", "0s", "folder_quiet_time = '11m'"},
+            {"--upkeep-interval", "TEKIL_UPKEEP_INTERVAL", "1ms", "upkeep_interval = '3s'"},
             {"--max-in-flight", "TEKIL_MAX_IN_FLIGHT", "5x", "max_in_flight = 0"},
             {"--roles", "TEKIL_ROLES", "api,dance", "roles = ['']"},
             {"--dispatch", "TEKIL_DISPATCH", "later", "dispatch = 1"}};
