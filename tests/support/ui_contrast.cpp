@@ -2,11 +2,13 @@
 // delegates and widgets paint by themselves, and not only what palettes promise.
 #include "tests/support/ui_contrast.h"
 
+#include <QCoreApplication>
 #include <QFontInfo>
 #include <QFontMetricsF>
 #include <QHash>
 #include <QImage>
 #include <QPaintEngine>
+#include <QPaintEvent>
 #include <QPainter>
 #include <QPainterPath>
 
@@ -186,7 +188,48 @@ private:
     mutable MeasuringEngine m_engine;
 };
 
+// Notes which widget paints on a sheet, from which of its texts on.
+class PaintOrder : public QObject {
+public:
+    struct Turn {
+        const QObject* widget;
+        qsizetype firstText;
+        bool isWhole;
+    };
+
+    explicit PaintOrder(const Sheet& sheet) : m_sheet(sheet) { QCoreApplication::instance()->installEventFilter(this); }
+
+    QVector<Turn> turns;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override
+    {
+        if (event->type() == QEvent::Paint && watched->isWidgetType())
+            turns << Turn{watched, m_sheet.texts().size(),
+                          static_cast<QPaintEvent*>(event)->region() == static_cast<QWidget*>(watched)->rect()};
+        return false;
+    }
+
+private:
+    const Sheet& m_sheet;
+};
+
 } // namespace
+
+QHash<const QObject*, QVector<PaintedText>> textsOfWholeWidgets(QWidget& parent)
+{
+    Sheet sheet(parent.size());
+    const PaintOrder order(sheet);
+    parent.render(&sheet);
+    QHash<const QObject*, QVector<PaintedText>> texts;
+    for (qsizetype i = 0; i < order.turns.size(); ++i) {
+        const PaintOrder::Turn& turn = order.turns.at(i);
+        const qsizetype end = i + 1 < order.turns.size() ? order.turns.at(i + 1).firstText : sheet.texts().size();
+        if (turn.isWhole && end > turn.firstText)
+            texts.insert(turn.widget, sheet.texts().mid(turn.firstText, end - turn.firstText));
+    }
+    return texts;
+}
 
 QVector<PaintedText> textsPaintedBy(QWidget& widget, QWidget::RenderFlags what)
 {

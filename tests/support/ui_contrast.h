@@ -23,4 +23,7 @@ struct PaintedText {
 QVector<PaintedText> textsPaintedBy(QWidget& widget,
                                     QWidget::RenderFlags what = QWidget::DrawWindowBackground | QWidget::DrawChildren);
 
+// The texts of each widget that one rendering of the parent shows whole. Widgets that paint no text there are left out.
+QHash<const QObject*, QVector<PaintedText>> textsOfWholeWidgets(QWidget& parent);
+
 } // namespace tekil::test

@@ -39,9 +39,8 @@ bool paintsNoText(const QWidget& widget)
            || type == typeid(QScrollBar) || type == typeid(QSplitter) || type == typeid(QStackedWidget);
 }
 
-QStringList misreadIn(QWidget& widget)
+QStringList misreadIn(const QVector<PaintedText>& texts)
 {
-    const QVector<PaintedText> texts = textsPaintedBy(widget, QWidget::RenderFlags());
     QStringList wrong;
     for (int i = 0; i < texts.size(); ++i) {
         if (isCutFigure(texts.at(i)))
@@ -135,9 +134,11 @@ QStringList misreadTexts(QWidget& widget)
                || qobject_cast<const QFileDialog*>(one->window());
     });
     all.prepend(&widget);
+    const auto painted = textsOfWholeWidgets(widget);
     QStringList wrong;
     for (QWidget* one : all)
-        for (const QString& text : misreadIn(*one))
+        for (const QString& text :
+             misreadIn(painted.contains(one) ? painted.value(one) : textsPaintedBy(*one, QWidget::RenderFlags())))
             wrong << QString::fromLatin1(one->metaObject()->className()) + u": "_s + text;
     return wrong;
 }

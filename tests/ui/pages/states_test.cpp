@@ -97,19 +97,19 @@ private Q_SLOTS:
         for (qsizetype i = 0; i < window->pages().size(); ++i)
             if (isSampled(i + state, 3))
                 pages << window->pages().at(i);
-        for (DeskPage* page : pages) {
-            window->showPage(page->id());
-            settle();
-        }
         if (static_cast<State>(state) == State::Stale) {
+            for (DeskPage* page : pages) {
+                window->showPage(page->id());
+                settle();
+            }
             m_wire->cut();
             QTRY_VERIFY_WITH_TIMEOUT(window->connectionBand()->isVisible(), kWait);
         }
         QStringList cut;
-        for (const QSize size : {QSize(1280, 720), QSize(1440, 900)}) {
-            window->resize(size);
-            for (DeskPage* page : pages) {
-                window->showPage(page->id());
+        for (DeskPage* page : pages) {
+            window->showPage(page->id());
+            for (const QSize size : {QSize(1280, 720), QSize(1440, 900)}) {
+                window->resize(size);
                 settle();
                 const QString where
                     = u"%1-%2-%3"_s.arg(page->id(), QString::fromUtf8(QTest::currentDataTag())).arg(size.width());

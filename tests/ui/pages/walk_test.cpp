@@ -234,6 +234,15 @@ class WalkTest : public ConsoleTest {
         for (const QString& one : found)
             m_complaints << where + u": "_s + one;
     }
+    // A page whose data is old is paler, and must still be readable.
+    void lookAsOld(DeskPage* page)
+    {
+        settle();
+        setCurrent(page, false);
+        for (const QString& one : lastingFaults([this] { return paleIn(*m_window); }))
+            m_complaints << page->id() + u", old: "_s + one;
+        setCurrent(page, true);
+    }
     reconciliation::ReconciliationPage* reconciliationPage()
     {
         m_window->showPage(u"reconciliation"_s);
@@ -321,7 +330,7 @@ private Q_SLOTS:
         noComplaints();
     }
 
-    void theKeyboardStepsThroughEveryPage()
+    void theKeyboardStepsThroughEveryPageWhichCanBeReadWhenOld()
     {
         m_window = m_console->signInAt(u"overview"_s, u"finance1"_s);
         QVector<DeskPage*> pages;
@@ -331,9 +340,16 @@ private Q_SLOTS:
         for (qsizetype step = 1; step <= pages.size(); ++step) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_PageDown, Qt::ControlModifier);
             QCOMPARE(m_window->page(), pages.at(step % pages.size()));
+            lookAsOld(m_window->page());
         }
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_PageUp, Qt::ControlModifier);
         QCOMPARE(m_window->page(), pages.back());
+        for (DeskPage* page : m_window->pages())
+            if (!pages.contains(page)) {
+                m_window->showPage(page->id());
+                lookAsOld(page);
+            }
+        noComplaints();
     }
 
     void theRailShowsEveryPageInASmallWindow()
@@ -343,21 +359,6 @@ private Q_SLOTS:
         m_window->rail()->button(u"more"_s)->click();
         settle();
         QVERIFY(m_window->rail()->rect().contains(m_window->rail()->childrenRect()));
-    }
-
-    void whatIsOldIsPalerAndCanStillBeRead()
-    {
-        m_window = m_console->signIn(u"finance1"_s);
-        for (DeskPage* page : m_window->pages()) {
-            m_window->showPage(page->id());
-            settle();
-            setCurrent(page, false);
-            const QStringList pale = lastingFaults([this] { return paleIn(*m_window); });
-            for (const QString& one : pale)
-                m_complaints << page->id() + u": "_s + one;
-            setCurrent(page, true);
-        }
-        noComplaints();
     }
 
     void everyFormCanBeHeardReachedAndRead()
