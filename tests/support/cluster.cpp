@@ -69,16 +69,18 @@ TestDatabase::TestDatabase(Content content)
 {
     static std::atomic<int> count = 0;
     ++liveDatabases;
-    std::string original = content == Content::Schema ? kTemplateDatabase : "template0";
-    if (content == Content::Schema && reusesDatabases()) {
+    const bool isReusable = content == Content::Schema && reusesDatabases();
+    if (isReusable)
         m_name = takeResetDatabase();
-        if (!m_name.empty())
-            return;
-        original = reusableTemplate();
-    }
+    if (!m_name.empty())
+        return;
     m_name = "test_" + std::to_string(++count);
-    runSql(TestCluster::instance().dsn("postgres", "postgres"),
-           "CREATE DATABASE " + m_name + " OWNER tekil_owner STRATEGY FILE_COPY TEMPLATE " + original);
+    if (isReusable)
+        createReusableDatabase(m_name);
+    else
+        runSql(TestCluster::instance().dsn("postgres", "postgres"),
+               "CREATE DATABASE " + m_name + " OWNER tekil_owner STRATEGY FILE_COPY TEMPLATE "
+                   + (content == Content::Schema ? kTemplateDatabase : "template0"));
 }
 
 TestDatabase::~TestDatabase()

@@ -8,8 +8,8 @@
 #include "tests/support/templates.h"
 
 #include <atomic>
-#include <map>
 #include <mutex>
+#include <set>
 #include <thread>
 
 namespace tekil::test {
@@ -20,7 +20,7 @@ struct Reuse {
     std::atomic<int> objections = 0;
     std::mutex mutex; // guards the rest
     std::vector<std::string> ready;
-    std::map<std::string, std::string> spared; // pids by database, each after a comma
+    std::set<std::string> spared; // pids
 };
 
 Reuse& reuse = *new Reuse; // never destroyed, because static fixtures use it at exit
@@ -33,12 +33,29 @@ std::string superuserOf(const std::string& database)
 // A statement of a closed connection could otherwise commit after the reset.
 void endOtherSessions(const std::string& database)
 {
+    std::string spared = pooledBackends();
+    for (const std::string& pid : reuse.spared)
+        spared += "," + pid;
     const std::string end = "select count(pg_terminate_backend(pid)) from pg_stat_activity where datname = '" + database
-                            + "' and backend_type = 'client backend' and pid not in (0" + pooledBackends()
-                            + reuse.spared[database] + ")";
-    reuse.spared.erase(database);
+                            + "' and backend_type = 'client backend' and pid not in (0" + spared + ")";
     while (runSql(superuserOf("postgres") + " options=--client_min_messages=error", end) != "0")
         std::this_thread::sleep_for(std::chrono::milliseconds(5));
+}
+
+std::string reusableTemplate()
+{
+    static const std::string name = [] {
+        std::string made = "reusable_template";
+        // Autovacuum would analyze a database that lives this long, at a moment that no test controls.
+        runSql(superuserOf("postgres"), "alter system set autovacuum = off");
+        runSql(superuserOf("postgres"), "select pg_reload_conf()");
+        runSql(superuserOf("postgres"),
+               "create database " + made + " strategy file_copy template " + kTemplateDatabase);
+        runSql(superuserOf(made), contentOf(sourceDirectory() + "/tests/support/database_reuse.sql"));
+        closeSql(superuserOf(made));
+        return made;
+    }();
+    return name;
 }
 
 } // namespace
@@ -58,26 +75,24 @@ NewDatabases::~NewDatabases()
     --reuse.objections;
 }
 
-void spareSession(const std::string& database, const std::string& backendPid)
+void spareSession(const std::string& backendPid)
 {
     const std::lock_guard lock(reuse.mutex);
-    reuse.spared[database] += "," + backendPid;
+    reuse.spared.insert(backendPid);
 }
 
-std::string reusableTemplate()
+void stopSparingSession(const std::string& backendPid)
 {
-    static const std::string name = [] {
-        std::string made = "reusable_template";
-        // Autovacuum would analyze a database that lives this long, at a moment that no test controls.
-        runSql(superuserOf("postgres"), "alter system set autovacuum = off");
-        runSql(superuserOf("postgres"), "select pg_reload_conf()");
-        runSql(superuserOf("postgres"),
-               "create database " + made + " strategy file_copy template " + kTemplateDatabase);
-        runSql(superuserOf(made), contentOf(sourceDirectory() + "/tests/support/database_reuse.sql"));
-        closeSql(superuserOf(made));
-        return made;
-    }();
-    return name;
+    const std::lock_guard lock(reuse.mutex);
+    reuse.spared.erase(backendPid);
+}
+
+// Planning is most of a test's time. With generic plans, which engines use too, a kept session plans a statement once.
+void createReusableDatabase(const std::string& name)
+{
+    runSql(superuserOf("postgres"),
+           "create database " + name + " owner tekil_owner strategy file_copy template " + reusableTemplate());
+    runSql(superuserOf("postgres"), "alter database " + name + " set plan_cache_mode = force_generic_plan");
 }
 
 std::string takeResetDatabase()

@@ -17,11 +17,12 @@ public:
     ~NewDatabases();
 };
 
-// The reset ends every session, except pooled ones and those named here since the last reset.
-void spareSession(const std::string& database, const std::string& backendPid);
+// The reset ends every session, except pooled ones and those that are spared while they wait for their next test.
+void spareSession(const std::string& backendPid);
+void stopSparingSession(const std::string& backendPid);
 
 // For TestDatabase.
-std::string reusableTemplate();
+void createReusableDatabase(const std::string& name);
 // The name of a database that was reset, or "".
 std::string takeResetDatabase();
 // False if the database cannot serve another test.

@@ -40,7 +40,7 @@ begin
     execute format('create function reuse.restore_rows(used oid[]) returns void language plpgsql as %L', 'begin ' || steps || ' end');
 end $outer$;
 
--- False if the test changed more than rows, or so many rows that plans would differ.
+-- False if the test changed more than rows, or so many rows that their remains would slow the next test.
 create function reuse.reset() returns boolean language plpgsql as $$
 declare
     used oid[];
@@ -50,10 +50,11 @@ begin
         select from pg_database d
          where d.datname = current_database()
            and (d.datacl is not null or d.datconnlimit <> -1
-                or exists (select from pg_db_role_setting s where s.setdatabase in (0, d.oid)))) then
+                or array(select unnest(s.setconfig) from pg_db_role_setting s where s.setdatabase in (0, d.oid))
+                   <> '{plan_cache_mode=force_generic_plan}')) then
         return false;
     end if;
-    select array_agg(t.name::oid) filter (where t.bytes > 0), bool_and(t.bytes <= s.bytes + 10 * 8192 and t.reltuples = s.reltuples)
+    select array_agg(t.name::oid) filter (where t.bytes > 0), bool_and(t.bytes <= s.bytes + 40 * 8192 and t.reltuples = s.reltuples)
       into used, is_small from reuse.tables t join reuse.statistics s using (name);
     if is_small then
         perform reuse.restore_rows(used);

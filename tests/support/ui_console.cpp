@@ -1,6 +1,7 @@
 // Payments are made by the engine's routines, requests by people's.
 #include "tests/support/ui_console.h"
 
+#include "tests/support/console_sessions.h"
 #include "tests/support/exhaustive.h"
 #include "ui/pages/all_pages.h"
 #include "ui/shell/appearance.h"
@@ -40,6 +41,7 @@ WholeConsole::WholeConsole()
 
 WholeConsole::~WholeConsole()
 {
+    const KeepConsoleSessions forTheNextTest;
     for (const QPointer<ui::MainWindow>& window : m_windows)
         delete window;
     ui::waitForThreads(std::chrono::seconds(10));

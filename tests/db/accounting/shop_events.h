@@ -6,48 +6,16 @@
 namespace tekil::test {
 
 // Returns the event's id. `members` are those of a JSON object, and `subject` is the operation that they name.
-inline std::string acknowledge(const CardShop& shop, const std::string& members, std::optional<Uuid> subject)
-{
-    const std::string body = R"({"delivery":")" + Uuid::next().text() + "\"," + members + "}";
-    db::Arguments item;
-    item.set("provider",
-             shop.books.sql("select provider_id from tekil.provider where name = " + quoted(shop.provider)));
-    item.set("hash", sha256(body)).set("body", body).set("method", std::optional<std::string>());
-    must(db::runBatch(shop.books.engine, sql::events::store, {item.set("operation", subject)}));
-    return shop.books.sql("select max(event_id) from tekil.provider_event");
-}
+std::string acknowledge(const CardShop& shop, const std::string& members, std::optional<Uuid> subject);
 
-inline void applyEvent(const CardShop& shop, const std::string& event)
-{
-    const std::string row = "tekil.provider_event where event_id = " + event;
-    const bool isDispute = shop.books.sql("select body::jsonb ->> 'status' from " + row).starts_with("dispute");
-    must(shop.books.engine.run(isDispute ? sql::events::dispute : sql::events::unmatched,
-                               db::Params().add(event).add(shop.books.instance)));
-    shop.books.sql("update tekil.provider_event set state = 'applied', outcome = '', ended_at = now() where "
-                   "state = 'waiting' and event_id = "
-                   + event);
-}
+void applyEvent(const CardShop& shop, const std::string& event);
 
 // The members of a dispute of a whole sale. `more` starts with a comma.
-inline std::string disputeOf(const OperationPtr& sale, const std::string& status, const std::string& more = {})
-{
-    const Money amount = sale->request().amount;
-    return R"("disputeReference":"du_1","operationId":")" + sale->id.text() + R"(","status":")" + status
-           + R"(","amount":")" + amount.decimal() + R"(","currency":")" + std::string(amount.currency().code()) + "\""
-           + more;
-}
+std::string disputeOf(const OperationPtr& sale, const std::string& status, const std::string& more = {});
 
-inline void dispute(const CardShop& shop, const OperationPtr& sale, const std::string& status,
-                    const std::string& more = {})
-{
-    applyEvent(shop, acknowledge(shop, disputeOf(sale, status, more), sale->id));
-}
+void dispute(const CardShop& shop, const OperationPtr& sale, const std::string& status, const std::string& more = {});
 
 // The members of a refund that was made in the provider's panel.
-inline std::string panelRefundOf(const OperationPtr& sale, const std::string& reference, const std::string& amount)
-{
-    return R"("status":"refunded","currency":"TRY","originalOperationId":")" + sale->id.text()
-           + R"(","providerReference":")" + reference + R"(","amount":")" + amount + "\"";
-}
+std::string panelRefundOf(const OperationPtr& sale, const std::string& reference, const std::string& amount);
 
 } // namespace tekil::test

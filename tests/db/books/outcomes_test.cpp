@@ -93,7 +93,7 @@ private Q_SLOTS:
     {
         QFETCH(bool, isRefund);
         QFETCH(bool, isHeld);
-        ActionDesk desk("similar_"s + QTest::currentDataTag());
+        ActionDesk desk;
         const std::string id = isRefund ? unknownRefund(desk, 500) : desk.unknown("u", 500).id.text();
         const std::string kind = isRefund ? "resolve_not_refunded" : "resolve_not_charged";
         const Said unaware = desk.request("ops1", askFor(kind, id));
@@ -129,7 +129,7 @@ private Q_SLOTS:
     void aSuggestedLineStaysEvidenceUntilItIsRefunded()
     {
         QFETCH(QString, after);
-        ActionDesk desk(QTest::currentDataTag());
+        ActionDesk desk;
         const std::string id = desk.unknown("u", 500).id.text();
         importUnnamed(desk, 500);
         must(reconciliation::applyConsequences(desk.engine, desk.instance));
@@ -151,7 +151,7 @@ private Q_SLOTS:
 
     void aBulkRequestSkipsOrLeavesOutContradictedItems()
     {
-        ActionDesk desk("contradicted");
+        ActionDesk desk;
         const std::string known = desk.unknown("u1", 100).id.text(), later = desk.unknown("u2", 200).id.text();
         const std::string plain = desk.unknown("u3", 300).id.text();
         importUnnamed(desk, 100);
@@ -172,7 +172,7 @@ private Q_SLOTS:
 
     void aCompleteFileThatLacksAPaymentContradictsItsCharge()
     {
-        ActionDesk desk("absent");
+        ActionDesk desk;
         const std::string id = desk.unknown("u", 500).id.text();
         const Said unaware = desk.request("ops1", askFor("resolve_charged", id));
         desk.sql("update tekil.provider set settlement_grace = '0', inquiry_grace = '0'");
@@ -188,7 +188,7 @@ private Q_SLOTS:
 
     void outcomesFitTheOpenOperation()
     {
-        ActionDesk desk("fitting");
+        ActionDesk desk;
         const StagedSeed seed(desk.database);
         const std::string hold = seed.unknownHold("h"), cancellation = unknownStep(seed, "cancellation");
         const std::string charge = desk.unknown("u", 100).id.text(), capture = unknownStep(seed, "capture");
@@ -220,7 +220,7 @@ private Q_SLOTS:
 
     void aHoldCanBeMarkedAsChargedOnEvidenceOfACharge()
     {
-        ActionDesk desk("hold_charged");
+        ActionDesk desk;
         const std::string hold = unknownStep(StagedSeed(desk.database), "cancellation");
         importUnnamed(desk, 1'000);
         QCOMPARE(outcomes(desk, hold), "resolve_not_charged resolve_authorized resolve_charged"s);
@@ -240,7 +240,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, outcome);
         QFETCH(QString, statuses);
-        ActionDesk desk("mixed_" + outcome.toStdString());
+        ActionDesk desk;
         const StagedSeed seed(desk.database);
         const std::vector ids{
             desk.unknown("u", 100).id.text(),  seed.unknownHold("h"),    unknownStep(seed, "capture", "400"),
@@ -257,7 +257,7 @@ private Q_SLOTS:
 
     void aRefundKeepsItsOwnLimitInABulkRequest()
     {
-        ActionDesk desk("mixed_limit");
+        ActionDesk desk;
         desk.sql(
             "update tekil.action_limit set value = 4 where kind = 'resolve_refunded' and measure = 'may_decide_up_to'");
         const Said request = desk.request(
@@ -267,7 +267,7 @@ private Q_SLOTS:
 
     void aListOfChargesNeverCancelsAPayment()
     {
-        ActionDesk desk("charge_list");
+        ActionDesk desk;
         const std::string hold = unknownStep(StagedSeed(desk.database), "cancellation");
         QCOMPARE(desk.request("ops1", bulk("charged", {hold}, {}, false)).facts["items"_L1][0]["code"_L1].toString(),
                  u"no_outcome"_s);
@@ -279,7 +279,7 @@ private Q_SLOTS:
     // Such an item has no kind, and "not charged" meant Canceled.
     void aBulkRequestOfAnEarlierReleaseKeepsItsMeaning()
     {
-        ActionDesk desk("earlier_bulk");
+        ActionDesk desk;
         const std::string hold = unknownStep(StagedSeed(desk.database), "cancellation");
         desk.approved(bulk("not_charged", {hold}));
         desk.sql("update tekil.action_item i set kind = null, payment_id = null, item_hash = encode(sha256(convert_to("
@@ -303,7 +303,7 @@ private Q_SLOTS:
 
     void aReturnedRequestWaitsUntilItIsReplacedOrWithdrawn()
     {
-        ActionDesk desk("returned");
+        ActionDesk desk;
         const auto waiting = [&] {
             return desk.sql("select string_agg(request_id::text, ' ') from tekil.returned_request");
         };

@@ -54,7 +54,7 @@ private:
 
 void CaseEndsTest::aSecondChargeIsGivenBackWithoutTouchingThePayment()
 {
-    ActionDesk desk("end1");
+    ActionDesk desk;
     import(desk, bankFile({SettlementBooks::lineOf(desk.paid, "CAP-1"), SettlementBooks::lineOf(desk.paid, "CAP-2")}));
     QCOMPARE(cases(desk), std::string("duplicate_charge open"));
     Ask ask = about("return_charge", openCase(desk));
@@ -82,7 +82,7 @@ void CaseEndsTest::aSecondChargeIsGivenBackWithoutTouchingThePayment()
 
 void CaseEndsTest::whatTheProviderTookAndGaveBackExplainsItself()
 {
-    ActionDesk desk("end2");
+    ActionDesk desk;
     import(desk, bankFile({{"X-1", "", 700}, {"X-2", "", 700}, {"X-1", "", -700}}));
     QCOMPARE(cases(desk),
              std::string("unexpected_charge open, unexpected_charge resolved, unexpected_refund resolved"));
@@ -91,7 +91,7 @@ void CaseEndsTest::whatTheProviderTookAndGaveBackExplainsItself()
 
 void CaseEndsTest::anotherAmountIsOverOnceThePaymentIsResolved()
 {
-    ActionDesk desk("end3");
+    ActionDesk desk;
     const Wanted unknown = desk.unknown("u", 5'000);
     BankLine less = SettlementBooks::lineOf(unknown, "B-1");
     less.amountMinor = 4'000;
@@ -110,7 +110,7 @@ void CaseEndsTest::anotherAmountIsOverOnceThePaymentIsResolved()
 
 void CaseEndsTest::aReversedChargebackIsOver()
 {
-    ActionDesk desk("end4");
+    ActionDesk desk;
     import(desk, dispute(desk, "Chargeback", "act_1", "-100.00"));
     QCOMPARE(cases(desk), std::string("chargeback open"));
     import(desk, dispute(desk, "Chargeback Reversal", "act_2", "99.00"));
@@ -122,7 +122,7 @@ void CaseEndsTest::aReversedChargebackIsOver()
 
 void CaseEndsTest::whatWasChargedBackIsNotGivenBackAgain()
 {
-    ActionDesk desk("end7");
+    ActionDesk desk;
     import(desk, dispute(desk, "Chargeback", "act_1", "-40.00"));
     import(desk, dispute(desk, "Chargeback", "act_1", "-40.00", "po_2")); // the same, in another export
     QCOMPARE(chargedBack(desk), std::string("4000"));
@@ -141,7 +141,7 @@ void CaseEndsTest::whatWasChargedBackIsNotGivenBackAgain()
 
 void CaseEndsTest::aChargebackCountsOnceARefundHasFailed()
 {
-    ActionDesk desk("end8");
+    ActionDesk desk;
     const Uuid refund = Uuid::next();
     QCOMPARE(desk.start(refund, 10'000), std::string("started"));
     const std::int64_t epoch = desk.send(refund);
@@ -157,7 +157,7 @@ void CaseEndsTest::aChargebackCountsOnceARefundHasFailed()
 
 void CaseEndsTest::aChargebackOfASecondChargeIsNotThePayments()
 {
-    ActionDesk desk("end9");
+    ActionDesk desk;
     import(desk, bankFile({SettlementBooks::lineOf(desk.paid, "CAP-1"), SettlementBooks::lineOf(desk.paid, "pay_1")}));
     import(desk, dispute(desk, "Chargeback", "act_1", "-100.00"));
     QCOMPARE(cases(desk), std::string("chargeback open, duplicate_charge open"));
@@ -169,7 +169,7 @@ void CaseEndsTest::aChargebackOfASecondChargeIsNotThePayments()
 // That the charged back money was another charge's takes effect with the file that tells so.
 void CaseEndsTest::aFileThatWaitsIsNoReasonToGiveMoneyBack()
 {
-    ActionDesk desk("end10");
+    ActionDesk desk;
     import(desk, bankFile({SettlementBooks::lineOf(desk.paid, "CAP-1")}));
     import(desk, dispute(desk, "Chargeback", "act_1", "-100.00"));
     const auto waiting = must(importInto(desk, bankFile({SettlementBooks::lineOf(desk.paid, "pay_1")}),
@@ -191,7 +191,7 @@ void CaseEndsTest::aFileThatWaitsIsNoReasonToGiveMoneyBack()
 
 void CaseEndsTest::aMissingChargeOfWhichNothingIsLeftIsClosedByTwoPeople()
 {
-    ActionDesk desk("end11");
+    ActionDesk desk;
     desk.sql("select tekil.open_cases('{missing_charge}', array['" + desk.paid.id.text()
              + "']::uuid[], '{missing}', array['{}']::jsonb[], '" + desk.instance.text() + "')");
     const std::string missing = openCase(desk);
@@ -206,7 +206,7 @@ void CaseEndsTest::aMissingChargeOfWhichNothingIsLeftIsClosedByTwoPeople()
 
 void CaseEndsTest::twoPeopleCloseWhatOnlyTheyCanJudge()
 {
-    ActionDesk desk("end5");
+    ActionDesk desk;
     import(desk, bankFile({{"R-3", "", -400}}));
     QCOMPARE(cases(desk), std::string("unexpected_refund open"));
     Ask ask = about("close_case", openCase(desk));
@@ -227,7 +227,7 @@ void CaseEndsTest::twoPeopleCloseWhatOnlyTheyCanJudge()
 
 void CaseEndsTest::everyKindOfCaseHasAnEnd()
 {
-    ActionDesk desk("end6");
+    ActionDesk desk;
     QCOMPARE(desk.sql("select coalesce(string_agg(kind, ', '), '') from tekil.case_kind where ends_by = '{}'"),
              std::string());
 }

@@ -96,7 +96,7 @@ private Q_SLOTS:
     void anUnappliedFileBlocksNotCharged()
     {
         QFETCH(QByteArray, stage);
-        ActionDesk desk("evidence_" + stage.toStdString());
+        ActionDesk desk;
         const Wanted payment = desk.unknown("u", 500);
         const Ask ask{.kind = "resolve_not_charged", .object = payment.id.text()};
         const Said request = stage == "approved" ? desk.approved(ask) : desk.request("ops1", ask);
@@ -118,7 +118,7 @@ private Q_SLOTS:
 
     void anUnappliedFileBlocksNotRefunded()
     {
-        ActionDesk desk("evidence_refund");
+        ActionDesk desk;
         const Uuid id = Uuid::next();
         desk.refundWhole(id, 500, {.proof = "unknown", .reference = {}, .code = "no_answer"});
         upload(desk, {.reference = "R-1", .operation = id.text(), .amountMinor = -500});
@@ -129,7 +129,7 @@ private Q_SLOTS:
 
     void operatorsMayOverruleAPendingReportThatTheyHaveSeen()
     {
-        ActionDesk desk("evidence_seen");
+        ActionDesk desk;
         const Uuid id = desk.unknown("u", 500).id;
         const Said unaware = desk.request("ops1", {.kind = "resolve_not_charged", .object = id.text()});
         inquire(desk, id, "unknown", "pending");

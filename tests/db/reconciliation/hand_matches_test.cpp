@@ -59,7 +59,7 @@ private Q_SLOTS:
 
 void HandMatchesTest::aStrangeLineIsMatchedByHandAndEndsItsCase()
 {
-    ActionDesk desk("hand1");
+    ActionDesk desk;
     const Wanted unknown = desk.unknown("u", 5'000), other = desk.unknown("o", 5'001);
     import(desk, bankFile({{"X-1", "", 5'000}}));
     const std::string strange = desk.sql("select case_id from tekil.reconciliation_case");
@@ -74,7 +74,7 @@ void HandMatchesTest::aStrangeLineIsMatchedByHandAndEndsItsCase()
 
 void HandMatchesTest::aWrongMatchByHandIsTakenBackByTwoPeople()
 {
-    ActionDesk desk("hand2");
+    ActionDesk desk;
     const Wanted wrong = desk.unknown("w", 5'000), right = desk.unknown("r", 5'000);
     import(desk, bankFile({{"X-1", "", 5'000}}));
     const std::string strange = desk.sql("select case_id from tekil.reconciliation_case");
@@ -108,7 +108,7 @@ void HandMatchesTest::aWrongMatchByHandIsTakenBackByTwoPeople()
 
 void HandMatchesTest::whatWasASecondChargeBesideAWrongMatchIsThePaymentsOwn()
 {
-    ActionDesk desk("hand3");
+    ActionDesk desk;
     const Wanted wrong = desk.unknown("w", 5'000);
     import(desk, bankFile({{"X-1", "", 5'000}}));
     const std::string strange = desk.sql("select case_id from tekil.reconciliation_case");
@@ -130,7 +130,7 @@ void HandMatchesTest::whatWasASecondChargeBesideAWrongMatchIsThePaymentsOwn()
 
 void HandMatchesTest::aChargeThatWasGivenBackIsNoPaymentsOwn()
 {
-    ActionDesk desk("hand4");
+    ActionDesk desk;
     const Wanted wrong = desk.unknown("w", 5'000);
     import(desk, bankFile({{"X-1", "", 5'000}}));
     const std::string strange = caseOf(desk, "unexpected_charge");
@@ -157,7 +157,7 @@ void HandMatchesTest::aChargeThatWasGivenBackIsNoPaymentsOwn()
 // Another source tells the charge again, and that it was disputed; neither names the order.
 void HandMatchesTest::whatElseSpeaksOfTheChargeGoesWithIt()
 {
-    ActionDesk desk("hand5");
+    ActionDesk desk;
     const Wanted wrong = desk.unknown("w", 5'000);
     const auto chargedBack = [&] {
         return desk.sql("select charged_back_minor from tekil.payment where operation_id = '" + wrong.id.text() + "'");
@@ -187,7 +187,7 @@ void HandMatchesTest::whatElseSpeaksOfTheChargeGoesWithIt()
 
 void HandMatchesTest::aLossIsTakenBackEachTimeItsChargeIsFound()
 {
-    ActionDesk desk("hand6");
+    ActionDesk desk;
     desk.sql("select tekil.open_cases('{missing_charge}', array['" + desk.paid.id.text()
              + "']::uuid[], '{missing}', array['{}']::jsonb[], '" + desk.instance.text() + "')");
     desk.approved({.kind = "write_off",
@@ -212,7 +212,7 @@ void HandMatchesTest::aLossIsTakenBackEachTimeItsChargeIsFound()
 // Else it would be a charge too much, of which a later refund might be.
 void HandMatchesTest::whatPeopleResolveByAnotherAmountSettlesItsLine()
 {
-    ActionDesk desk("amount");
+    ActionDesk desk;
     const Wanted unknown = desk.unknown("u", 10'000);
     import(desk, bankFile({{"B-7", unknown.id.text(), 8'000}}));
     QCOMPARE(casesOf(desk), std::string("amount_mismatch open"));

@@ -50,7 +50,7 @@ private Q_SLOTS:
 
 void ReleaseTest::anotherPersonReleasesWhatTheySee()
 {
-    ActionDesk desk("rel1");
+    ActionDesk desk;
     const Wanted unknown = desk.unknown("u", 5'000);
     const auto file = bring(desk, {SettlementBooks::lineOf(unknown, "B-7"), {"X-1", "", 300}});
     const QJsonObject seen = desk.preview(desk.as("ops1"), toApply(file.fileId));
@@ -77,7 +77,7 @@ void ReleaseTest::anotherPersonReleasesWhatTheySee()
 
 void ReleaseTest::whatChangedSinceIsLookedAtAgain()
 {
-    ActionDesk desk("rel2");
+    ActionDesk desk;
     const Wanted first = desk.unknown("a", 5'000), second = desk.unknown("b", 6'000);
     const auto file = bring(desk, {SettlementBooks::lineOf(first, "B-7"), SettlementBooks::lineOf(second, "B-8")});
     const Said asked = desk.request("ops1", toApply(file.fileId));
@@ -94,7 +94,7 @@ void ReleaseTest::whatChangedSinceIsLookedAtAgain()
 
 void ReleaseTest::aboveTheLimitTwoDecide()
 {
-    ActionDesk desk("rel3");
+    ActionDesk desk;
     desk.sql("update tekil.action_limit set value = 100 where limit_id = 'two_deciders_above.apply_settlement'");
     std::vector<BankLine> lines;
     for (const char* invoice : {"a", "b", "c"}) // 50.00 each, 150.00 together
@@ -108,7 +108,7 @@ void ReleaseTest::aboveTheLimitTwoDecide()
 // Else the shared lines would belong to one file and go with it, and the other would lack the payments that it tells.
 void ReleaseTest::twoFilesThatWaitNeverTellTheSame()
 {
-    ActionDesk desk("rel5");
+    ActionDesk desk;
     const Wanted one = desk.unknown("a", 5'000), both = desk.unknown("b", 6'000), other = desk.unknown("c", 7'000);
     const std::vector<BankLine> older{SettlementBooks::lineOf(one, "B-1"), SettlementBooks::lineOf(both, "B-2")};
     const std::vector<BankLine> newer{SettlementBooks::lineOf(both, "B-2"), SettlementBooks::lineOf(other, "B-3")};
@@ -144,7 +144,7 @@ void ReleaseTest::twoFilesThatWaitNeverTellTheSame()
 // Nothing else may wait until a million lines are gone.
 void ReleaseTest::aLargeFileIsTakenBackInPortions()
 {
-    ActionDesk desk("rel6");
+    ActionDesk desk;
     const Wanted unknown = desk.unknown("u", 5'000);
     const int portion = isExhaustive() ? 20'000 : 500, count = portion + 5;
     desk.sql(desk.sql("select replace(pg_get_functiondef('tekil.withdraw_rejected'::regproc), ':= 20000;', ':= "

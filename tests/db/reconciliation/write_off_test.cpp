@@ -51,7 +51,7 @@ private:
 
 void WriteOffTest::whatIsMissingOfAPayoutIsALossAsItWasShown()
 {
-    ActionDesk desk("wof1");
+    ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}, {"TX000118", 4'000}}));
     import(desk, statementOf({{"09.03.2026", "TX000117", 2'950}, {"09.03.2026", "TX000118", 4'002}}));
     const Ask ask = about("write_off", openCase(desk, "payout_short"));
@@ -81,7 +81,7 @@ void WriteOffTest::whatIsMissingOfAPayoutIsALossAsItWasShown()
 
 void WriteOffTest::whatComesAfterItWasWrittenOffIsTooMuch()
 {
-    ActionDesk desk("wof2");
+    ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}}));
     import(desk, statementOf({{"06.03.2026", "something", 100}, {"12.03.2026", "else", 200}}));
     desk.approved(about("write_off", openCase(desk, "payout_not_arrived")));
@@ -100,7 +100,7 @@ void WriteOffTest::whatComesAfterItWasWrittenOffIsTooMuch()
 
 void WriteOffTest::whatComesOfAShortPayoutAfterItsWriteOffTakesTheLossBack()
 {
-    ActionDesk desk("wof9");
+    ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}}));
     import(desk, statementOf({{"09.03.2026", "TX000117", 2'900}}));
     desk.approved(about("write_off", openCase(desk, "payout_short")));
@@ -117,7 +117,7 @@ void WriteOffTest::whatComesOfAShortPayoutAfterItsWriteOffTakesTheLossBack()
 
 void WriteOffTest::theRestOfAPayoutIsMatchedByHand()
 {
-    ActionDesk desk("wof10");
+    ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}}));
     import(desk, statementOf({{"09.03.2026", "TX000117", 2'900}, {"20.03.2026", "correction", 100}}));
     const std::string line = desk.sql("select line_id from console.deposit where amount_minor = 100");
@@ -131,7 +131,7 @@ void WriteOffTest::theRestOfAPayoutIsMatchedByHand()
 
 void WriteOffTest::aChargeThatIsToldAfterItsWriteOffIsACase()
 {
-    ActionDesk desk("wof11");
+    ActionDesk desk;
     desk.sql("select tekil.open_cases('{missing_charge}', array['" + desk.paid.id.text()
              + "']::uuid[], '{missing}', array['{}']::jsonb[], '" + desk.instance.text() + "')");
     desk.approved(about("write_off", openCase(desk, "missing_charge")));
@@ -148,7 +148,7 @@ void WriteOffTest::aChargeThatIsToldAfterItsWriteOffIsACase()
 
 void WriteOffTest::aWrongMatchIsTakenBackByTwoPeople()
 {
-    ActionDesk desk("wof12");
+    ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}}));
     import(desk, statementOf({{"09.03.2026", "a customer's transfer", 3'000}}));
     desk.approved(about("force_match", "proposal-1"));
@@ -179,7 +179,7 @@ void WriteOffTest::aWrongMatchIsTakenBackByTwoPeople()
 
 void WriteOffTest::aChargeThatTheProviderDoesNotHaveIsWrittenOffOnce()
 {
-    ActionDesk desk("wof3");
+    ActionDesk desk;
     desk.sql("select tekil.open_cases('{missing_charge}', array['" + desk.paid.id.text()
              + "']::uuid[], '{missing}', array['{}']::jsonb[], '" + desk.instance.text() + "')");
     const std::string found = openCase(desk, "missing_charge");
@@ -202,7 +202,7 @@ void WriteOffTest::aChargeThatTheProviderDoesNotHaveIsWrittenOffOnce()
 
 void WriteOffTest::aProposedDepositIsAPayoutOnceTwoPeopleSaySo()
 {
-    ActionDesk desk("wof4");
+    ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}}));
     import(desk, statementOf({{"09.03.2026", "no name", 3'000}}));
     const std::string object = desk.sql("select object_id from console.settlement_proposal where state = 'proposed'");
@@ -219,7 +219,7 @@ void WriteOffTest::aProposedDepositIsAPayoutOnceTwoPeopleSaySo()
 
 void WriteOffTest::aDepositUnderAnotherNameIsMatchedByHand()
 {
-    ActionDesk desk("wof5");
+    ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}}));
     import(desk, statementOf({{"06.03.2026", "less the bank's fee", 2'990}, {"12.03.2026", "else", 200}}));
     const std::string found = openCase(desk, "payout_not_arrived");
@@ -234,7 +234,7 @@ void WriteOffTest::aDepositUnderAnotherNameIsMatchedByHand()
 
 void WriteOffTest::aProposedPaymentIsTheChargeOnceTwoPeopleSaySo()
 {
-    ActionDesk desk("wof6");
+    ActionDesk desk;
     const Wanted unknown = desk.unknown("u", 5'000), other = desk.unknown("o", 5'001);
     desk.sql("update tekil.payment set created_at = '2026-03-05 14:00Z'");
     import(desk, bankFile({{"X-1", "", 5'000}}));
@@ -253,7 +253,7 @@ void WriteOffTest::aProposedPaymentIsTheChargeOnceTwoPeopleSaySo()
 
 void WriteOffTest::whatIsRefusedIsNeverProposedAgain()
 {
-    ActionDesk desk("wof7");
+    ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}}));
     import(desk, statementOf({{"09.03.2026", "no name", 3'000}}));
     const auto refuse = [&](const std::string& who, const std::string& reason) {
@@ -266,14 +266,14 @@ void WriteOffTest::whatIsRefusedIsNeverProposedAgain()
     desk.sql("update tekil.payout set next_at = clock_timestamp()");
     must(reconciliation::applyConsequences(desk.engine, desk.instance));
     QCOMPARE(desk.sql("select string_agg(state || ' by ' || ended_by, '') from console.settlement_proposal"),
-             std::string("refused by wof7_ops1"));
+             "refused by " + desk.loginOf("ops1"));
     QCOMPARE(desk.request("ops1", about("force_match", "proposal-1")).code, std::string("no_such_object"));
     QCOMPARE(desk.complaints(), std::string());
 }
 
 void WriteOffTest::aStatementThatAPersonBroughtCountsOnceAnotherOneHasSeenIt()
 {
-    ActionDesk desk("wof8");
+    ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}}));
     const auto held = must(
         importInto(desk, statementOf({{"09.03.2026", "TX000117", 3'000}}), {.channel = reconciliation::Channel::Hand}));

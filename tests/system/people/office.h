@@ -21,85 +21,23 @@ inline const std::string kEvidence = R"('{"kind":"provider_statement","text":"re
 // One workspace with people on it, each with the password that the command told.
 class Office {
 public:
-    explicit Office(const LabOptions& options) : lab(options)
-    {
-        for (const auto& [login, role] :
-             {std::pair("ops1", "operations"), std::pair("fin1", "finance"), std::pair("fin2", "finance")})
-            m_passwords[login] = lab.admin({"operator", "add", "--login", login, "--role", role}, "password");
-        std::ofstream(lab.directory() / "lease.toml") << "lease = \"2s\"\n";
-    }
+    explicit Office(const LabOptions& options);
 
-    std::string dsnOf(const std::string& login) const
-    {
-        std::string dsn = std::regex_replace(lab.engine().dsn(), std::regex("passfile=('[^']*'|\\S+)"), "");
-        dsn = std::regex_replace(dsn, std::regex("user=\\S+"), "user=" + login);
-        return dsn + " password=" + m_passwords.at(login);
-    }
-    Result<db::Connection> signIn(const std::string& login) const { return db::Connection::open(dsnOf(login)); }
-    QJsonObject call(const std::string& login, const std::string& function) const
-    {
-        const std::string text = runSql(dsnOf(login), "select console." + function);
-        return QJsonDocument::fromJson(QByteArray(text.data(), static_cast<qsizetype>(text.size()))).object();
-    }
+    std::string dsnOf(const std::string& login) const;
+    Result<db::Connection> signIn(const std::string& login) const;
+    QJsonObject call(const std::string& login, const std::string& function) const;
     QJsonObject request(const std::string& login, const std::string& kind, const std::string& payment,
                         const std::string& minor, const std::string& reason = "customer_request",
-                        const std::string& evidence = kEvidence) const
-    {
-        const QJsonObject seen = call(login, "preview_action('" + kind + "','" + payment + "'," + minor + "," + evidence
-                                                 + ")");
-        return call(login, "request_action(gen_random_uuid(),'" + kind + "','" + payment + "',"
-                               + std::to_string(seen["objectVersion"_L1].toInteger()) + ",'"
-                               + seen["effectHash"_L1].toString().toStdString() + "'," + minor + ",'" + reason
-                               + "','because'," + evidence + ")");
-    }
+                        const std::string& evidence = kEvidence) const;
     QJsonObject decide(const std::string& login, const QJsonObject& asked,
-                       const std::string& decision = "approve") const
-    {
-        const QJsonObject request = asked["request"_L1].toObject();
-        return call(login, "decide_action(gen_random_uuid(),'" + request["requestId"_L1].toString().toStdString() + "',"
-                               + std::to_string(request["requestVersion"_L1].toInt()) + ",'"
-                               + request["effectHash"_L1].toString().toStdString() + "','" + decision + "','seen')");
-    }
+                       const std::string& decision = "approve") const;
     // Asked for by one and approved by another; its id.
-    std::string approved(const std::string& kind, const std::string& payment, const std::string& minor) const
-    {
-        const QJsonObject asked = request("ops1", kind, payment, minor), decided = decide("fin1", asked);
-        if (decided["request"_L1].toObject()["state"_L1].toString() != "approved"_L1)
-            qFatal("not approved: %s", QJsonDocument(decided).toJson().constData());
-        return asked["request"_L1].toObject()["requestId"_L1].toString().toStdString();
-    }
-    std::unique_ptr<Engine> start(const std::string& roles, const std::string& fault = {}) const
-    {
-        static int count = 0;
-        return Engine::start({"--workspace", lab.workspace(), "--listen", "127.0.0.1:0", "--admin-listen",
-                              "127.0.0.1:0", "--roles", roles, "--config", (lab.directory() / "lease.toml").string()},
-                             fault.empty() ? Texts{} : Texts{"TEKIL_FAULT=" + fault},
-                             lab.directory() / ("office-" + std::to_string(++count) + ".log"));
-    }
-    std::string stateOf(const std::string& request) const
-    {
-        return lab.sql("select state from tekil.action_request where request_id = '" + request + "'");
-    }
-    std::string statement(const std::string& request) const
-    {
-        return "select state from tekil.action_request where request_id = '" + request + "'";
-    }
-    int refundsAtTheBank(const std::string& request) const
-    {
-        const std::string id = lab.sql("select refund_id from tekil.action_request where request_id = '" + request
-                                       + "'");
-        int times = 0;
-        for (const BankRefund& each : lab.refunds())
-            times += each.refundId == id ? 1 : 0;
-        return times;
-    }
-    std::string pay(const std::string& amount)
-    {
-        const Reply reply = lab.post(payment(amount), freshKey(), {"Prefer: wait=30"});
-        if (reply.status != 201 && reply.status != 202)
-            qFatal("not paid: %s", reply.body.c_str());
-        return reply.member("operationId");
-    }
+    std::string approved(const std::string& kind, const std::string& payment, const std::string& minor) const;
+    std::unique_ptr<Engine> start(const std::string& roles, const std::string& fault = {}) const;
+    std::string stateOf(const std::string& request) const;
+    std::string statement(const std::string& request) const;
+    int refundsAtTheBank(const std::string& request) const;
+    std::string pay(const std::string& amount);
 
     mutable EngineLab lab;
 
