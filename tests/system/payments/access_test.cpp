@@ -14,11 +14,13 @@ using namespace std::string_literals;
 class AccessTest : public QObject {
     Q_OBJECT
 
+    static constexpr const char* kShortKeyCache = "api_key_cache = \"100ms\"\n";
+
     std::unique_ptr<ApiShop> m_shop;
 
-    std::string newReadKey() const
+    std::string newReadKey(const std::string& merchant) const
     {
-        return m_shop->admin({"merchant", "rotate-key", "--name", "shop", "--read-only"}, "apiKey");
+        return m_shop->admin({"merchant", "rotate-key", "--name", merchant, "--read-only"}, "apiKey");
     }
     int readWith(const std::string& key) const
     {
@@ -26,12 +28,12 @@ class AccessTest : public QObject {
     }
 
 private Q_SLOTS:
-    void init() { m_shop = std::make_unique<ApiShop>(); }
-    void cleanup() { m_shop.reset(); }
+    void initTestCase() { m_shop = std::make_unique<ApiShop>(kShortKeyCache); }
+    void cleanupTestCase() { m_shop.reset(); }
 
     void aReadOnlyKeyCanPostNowhere()
     {
-        const std::string key = newReadKey();
+        const std::string key = newReadKey("shop");
         QCOMPARE(readWith(key), 200);
         const Texts headers{"Authorization: Bearer " + key, "Content-Type: application/json", "Idempotency-Key: K"};
         const JsonValue api = parseJson(m_shop->get("/openapi.json").body).value();
@@ -49,16 +51,17 @@ private Q_SLOTS:
 
     void readOnlyKeysRotateAndAreRevoked()
     {
-        const std::string first = newReadKey(), second = newReadKey();
+        const std::string fullKey = m_shop->addMerchant("rotating", m_shop->account());
+        const std::string first = newReadKey("rotating"), second = newReadKey("rotating");
         QCOMPARE(readWith(first), 200);
-        m_shop->admin({"merchant", "revoke-key", "--name", "shop"}, "name");
+        m_shop->admin({"merchant", "revoke-key", "--name", "rotating"}, "name");
         QTRY_COMPARE_WITH_TIMEOUT(readWith(first), 403, 60'000);
         QCOMPARE(readWith(second), 200);
-        m_shop->admin({"merchant", "revoke-key", "--name", "shop", "--read-only"}, "name");
+        m_shop->admin({"merchant", "revoke-key", "--name", "rotating", "--read-only"}, "name");
         QTRY_COMPARE_WITH_TIMEOUT(readWith(second), 403, 60'000);
-        QCOMPARE(readWith(m_shop->apiKey()), 200);
-        const std::string third = newReadKey();
-        m_shop->admin({"merchant", "revoke-key", "--name", "shop", "--all"}, "name");
+        QCOMPARE(readWith(fullKey), 200);
+        const std::string third = newReadKey("rotating");
+        m_shop->admin({"merchant", "revoke-key", "--name", "rotating", "--all"}, "name");
         QCOMPARE(readWith(third), 403);
     }
 
@@ -69,9 +72,10 @@ private Q_SLOTS:
             m_shop->send("GET", "/payments", {});
         const std::string order = ApiShop::order();
         std::set<std::string> ids;
-        for (const Reply& reply : {m_shop->postTo("/payments", order, "K"), m_shop->postTo("/payments", order, "K"),
-                                   m_shop->postTo("/payments", "{"), m_shop->get("/x%0Aforged?customerId=private"),
-                                   m_shop->send("GET", "/", {"X: " + std::string(20'000, 'x')})}) {
+        for (const Reply& reply :
+             {m_shop->postTo("/payments", order, "twice"), m_shop->postTo("/payments", order, "twice"),
+              m_shop->postTo("/payments", "{"), m_shop->get("/x%0Aforged?customerId=private"),
+              m_shop->send("GET", "/", {"X: " + std::string(20'000, 'x')})}) {
             const std::string id = reply.header("Request-Id");
             QVERIFY(id.starts_with("req_") && ids.insert(id).second);
             QCOMPARE(m_shop->engine().log().find(id) != std::string::npos, reply.status >= 400);

@@ -15,8 +15,9 @@ class LookupTest : public QObject {
     std::unique_ptr<ApiShop> m_shop;
 
 private Q_SLOTS:
-    void init() { m_shop = std::make_unique<ApiShop>(); }
-    void cleanup() { m_shop.reset(); }
+    void initTestCase() { m_shop = std::make_unique<ApiShop>(); }
+    void cleanup() { m_shop->script("{}"); }
+    void cleanupTestCase() { m_shop.reset(); }
 
     void everyKindIsFoundByItsKeyAtAnyAge()
     {
@@ -63,9 +64,9 @@ private Q_SLOTS:
         const std::string held
             = m_shop->postTo("/payments", ApiShop::order(R"(,"capture":"manual")")).header("Location");
         m_shop->script(ApiShop::kDecline);
-        QCOMPARE(m_shop->postTo(held + "/capture", "{}", "K").status, 402);
+        QCOMPARE(m_shop->postTo(held + "/capture", "{}", "refused").status, 402);
         const JsonValue found
-            = parseJson(m_shop->get("/operations?idempotencyKey=K").body)->at("operations").items.at(0);
+            = parseJson(m_shop->get("/operations?idempotencyKey=refused").body)->at("operations").items.at(0);
         QCOMPARE(found.at("status").text + " " + found.at("data").at("status").text, "Failed Authorized"s);
     }
 
@@ -93,6 +94,7 @@ private Q_SLOTS:
         const std::string paid
             = m_shop->postTo("/payments", ApiShop::order(R"(,"capture":"manual")")).header("Location");
         const std::string refunds = paid + "/refunds";
+        const std::size_t earlier = m_shop->refunds().size();
         QCOMPARE(m_shop->postTo(refunds, "{}", "K").problem(), "not-refundable"s);
         m_shop->postTo(paid + "/capture", R"({"amount":8})");
         m_shop->postTo(refunds, ApiShop::refund());
@@ -103,26 +105,27 @@ private Q_SLOTS:
         QCOMPARE(m_shop->postTo(refunds, "{}").problem(), "refund-exceeds"s);
         m_shop->owner("delete from tekil.idempotency_record");
         QCOMPARE(m_shop->postTo(refunds, "{}", "K").header("Location"), full.header("Location"));
-        QCOMPARE(m_shop->refunds().size(), 2U);
+        QCOMPARE(m_shop->refunds().size() - earlier, 2U);
     }
 
     void listsFilterByCustomerAndByMetadataInBrackets()
     {
-        const auto size = [this](const std::string& list, const std::string& query) {
-            return parseJson(m_shop->get("/" + list + "?" + query).body)->at(list).items.size();
+        const ApiShop shop; // its own, because the test counts whole lists
+        const auto size = [&shop](const std::string& list, const std::string& query) {
+            return parseJson(shop.get("/" + list + "?" + query).body)->at(list).items.size();
         };
-        m_shop->postTo("/accounts", ApiShop::kNewWallet);
-        m_shop->postTo("/accounts", R"({"currency":"TRY","customerId":"C-2"})");
+        shop.postTo("/accounts", ApiShop::kNewWallet);
+        shop.postTo("/accounts", R"({"currency":"TRY","customerId":"C-2"})");
         QCOMPARE(size("balances", "customerId=C-1"), 2U);
         QCOMPARE(size("accounts",
-                      "customerId=C-1&cursor=" + m_shop->get("/accounts?customerId=C-1&limit=1").member("nextCursor")),
+                      "customerId=C-1&cursor=" + shop.get("/accounts?customerId=C-1&limit=1").member("nextCursor")),
                  1U);
-        m_shop->admin({"merchant", "revoke-grant", "--name", "shop", "--account", m_shop->wallet}, "name");
+        shop.admin({"merchant", "revoke-grant", "--name", "shop", "--account", shop.wallet}, "name");
         QCOMPARE(size("balances", "customerId=C-1"), 1U);
-        m_shop->postTo("/payments", ApiShop::order());
-        m_shop->post(payment("1.00"), freshKey());
+        shop.postTo("/payments", ApiShop::order());
+        shop.post(payment("1.00"), freshKey());
         QCOMPARE(size("payments", "metadata[retry]=new-key&metadata%5Ba%5D=%7D"), 1U);
-        QCOMPARE(m_shop->get("/payments?metadata[a]=1&metadata.a=1").status, 400);
+        QCOMPARE(shop.get("/payments?metadata[a]=1&metadata.a=1").status, 400);
     }
 };
 

@@ -72,10 +72,15 @@ private:
 class TestTokensTest : public QObject {
     Q_OBJECT
 
+    std::unique_ptr<TokenLab> m_lab; // for the tests that change no provider and import no report
+
 private Q_SLOTS:
+    void initTestCase() { m_lab = std::make_unique<TokenLab>(); }
+    void cleanupTestCase() { m_lab.reset(); }
+
     void theDeclinedTokenFailsInEveryDialect()
     {
-        const TokenLab lab;
+        const TokenLab& lab = *m_lab;
         for (const std::string provider : {"generic", "stripe", "iyzico"})
             for (const char* capture : {"automatic", "manual"})
                 QCOMPARE(lab.statusOf(lab.payWith("tok_declined", provider, capture)), "Failed"s);
@@ -84,7 +89,8 @@ private Q_SLOTS:
 
     void theTimeoutTokenIsUnknownUntilAnInquiry()
     {
-        TokenLab lab;
+        TokenLab& lab = *m_lab;
+        const std::int64_t earlier = lab.bankCount("booked");
         std::vector<Reply> charges, holds;
         for (const char* provider : {"generic", "stripe", "iyzico"}) {
             QCOMPARE(charges.emplace_back(lab.timeOut(provider)).member("status"), "Unknown"s);
@@ -96,7 +102,7 @@ private Q_SLOTS:
             QTRY_COMPARE(lab.statusOf(held), "Authorized"s);
             QCOMPARE(lab.capture(held, "100.00").status, 201);
         }
-        QCOMPARE(lab.bankCount("booked"), 6);
+        QCOMPARE(lab.bankCount("booked") - earlier, 6);
         QCOMPARE(lab.problems(), ""s);
     }
 
