@@ -36,23 +36,35 @@ foreach(need unit db ui system)
 endforeach()
 
 # The engine from outside, and the bookkeeper that judges it. Apart, so that ui tests link nothing of core/.
-add_library(tekil_test_lab STATIC EXCLUDE_FROM_ALL support/engine_lab.cpp support/ledger_oracle.cpp support/site.cpp)
-target_sources(tekil_test_lab PRIVATE support/lab_traffic.cpp)
+tekil_fixtures(tekil_test_lab pch_test support/engine_lab support/ledger_oracle support/site support/lab_traffic
+  support/webhook_receiver system/workspace/place)
 target_link_libraries(tekil_test_lab PUBLIC tekil_test_support tekil_base PRIVATE PostgreSQL::PostgreSQL)
+
+# Seeded databases on which tests call the engine's statements.
+tekil_fixtures(tekil_test_books pch_test db/payments/books db/payments/kept_session db/refunds/refund_books db/people/action_desk
+  db/reconciliation/settlement_books db/reconciliation/bank_account db/books/shop_books db/outgoing/treasury)
+target_link_libraries(tekil_test_books PUBLIC tekil_test_lab tekil_recovery tekil_payments tekil_reconciliation tekil_people tekil_ledger)
+tekil_fixtures(tekil_test_office pch_test system/people/office)
+target_link_libraries(tekil_test_office PUBLIC tekil_test_lab tekil_db)
 
 # What tests of windows share beside the application: payments to show, the watchdog of the GUI thread, pictures.
 if(TEKIL_UI)
-  tekil_precompile(pch_test_ui HEADERS QTest QtWidgets LIBRARIES tekil_base Qt6::Test Qt6::Widgets)
-  add_library(tekil_test_ui STATIC EXCLUDE_FROM_ALL)
-  set(sources payment_seed settlement_seed ui_console ui_desk ui_watchdog ui_screens ui_contrast ui_misread)
-  list(TRANSFORM sources REPLACE ".+" "${CMAKE_CURRENT_SOURCE_DIR}/support/\\0.cpp")
-  tekil_sources(tekil_test_ui ${sources})
+  tekil_precompile(pch_test_ui HEADERS QTest QPlainTextEdit QSignalSpy ${TEKIL_WIDGET_HEADERS} LIBRARIES tekil_base Qt6::Test Qt6::Widgets)
+  tekil_fixtures(tekil_test_ui pch_test_ui support/payment_seed support/settlement_seed support/ui_console support/ui_desk
+    support/ui_watchdog support/ui_screens support/ui_contrast support/ui_misread)
   target_link_libraries(tekil_test_ui PUBLIC tekil_test_support tekil_ui)
-  target_precompile_headers(tekil_test_ui REUSE_FROM pch_test_ui)
-  # An object library, because it replaces a weak symbol.
-  add_library(tekil_test_application OBJECT EXCLUDE_FROM_ALL support/ui_application.cpp)
+  # An object library, because it replaces a weak symbol and functions of shared libraries, also for Qt's driver.
+  add_library(tekil_test_application OBJECT EXCLUDE_FROM_ALL support/ui_application.cpp support/console_sessions.cpp)
   target_link_libraries(tekil_test_application PUBLIC tekil_test_ui)
+  target_link_options(tekil_test_application INTERFACE LINKER:--export-dynamic-symbol=PQconnectdb,--export-dynamic-symbol=PQfinish)
+  target_precompile_headers(tekil_test_application REUSE_FROM pch_test_ui)
 endif()
+
+# tekil_test(<name> <label> <command…>): a test whose CPU time packaging/test reports.
+function(tekil_test name label)
+  add_test(NAME ${name} COMMAND Python3::Interpreter -BS "${CMAKE_CURRENT_SOURCE_DIR}/support/cpu_time.py" ${name} ${ARGN})
+  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 2400)
+endfunction()
 
 # tekil_tests(<need> <noun> [libraries…] [PARTS <n>] [PAGES <id>…]): every .cpp of the folder, each with a test class or more.
 # PARTS divides the classes of a long program among n tests, which can run at the same time.
@@ -93,20 +105,19 @@ function(tekil_tests need noun)
   endif()
   if(arg_PARTS)
     foreach(part RANGE 1 ${arg_PARTS})
-      add_test(NAME ${need}.${noun}.${part} COMMAND ${name})
-      set_tests_properties(${need}.${noun}.${part} PROPERTIES LABELS ${need} TIMEOUT 2400
+      tekil_test(${need}.${noun}.${part} ${need} $<TARGET_FILE:${name}>)
+      set_tests_properties(${need}.${noun}.${part} PROPERTIES
         ENVIRONMENT "${environment};TEKIL_TEST_PART=${part};TEKIL_TEST_PARTS=${arg_PARTS}")
     endforeach()
   else()
-    add_test(NAME ${need}.${noun} COMMAND ${name})
-    set_tests_properties(${need}.${noun} PROPERTIES LABELS ${need} TIMEOUT 2400 ENVIRONMENT "${environment}")
+    tekil_test(${need}.${noun} ${need} $<TARGET_FILE:${name}>)
+    set_tests_properties(${need}.${noun} PROPERTIES ENVIRONMENT "${environment}")
   endif()
 endfunction()
 
 # The rules of the house, one script each, and the proof that each rule can fail.
 foreach(script layers sources paths wording migrations selftest unity_selftest)
-  add_test(NAME lint.${script} COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/lint/${script}.py")
-  set_tests_properties(lint.${script} PROPERTIES LABELS lint TIMEOUT 600)
+  tekil_test(lint.${script} lint ${Python3_EXECUTABLE} -B "${CMAKE_CURRENT_SOURCE_DIR}/lint/${script}.py")
 endforeach()
 
 add_test(NAME docs.links COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/links.py")
@@ -116,9 +127,9 @@ if(TEKIL_UI)
 endif()
 
 add_test(NAME install.setup COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/install/setup_test.py")
+add_test(NAME install.progress COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/install/progress_test.py")
 
-add_test(NAME model.payment COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/model/check.sh")
-set_tests_properties(model.payment PROPERTIES LABELS model)
+tekil_test(model.payment model "${CMAKE_CURRENT_SOURCE_DIR}/model/check.sh")
 
 tekil_tests(unit base tekil_base)
 add_test(NAME unit.unmatched_filter COMMAND test_unit_base)
@@ -206,13 +217,19 @@ if(TEKIL_UI)
   target_compile_options(test_ui_pages PRIVATE -UQT_NETWORK_LIB) # QTest must read as it does in the precompiled header
 endif()
 
+# packaging/check --quick: everything without a database, and the programs that test a payment's path and the main pages.
+get_directory_property(quick TESTS)
+list(FILTER quick INCLUDE REGEX [[^(unit|lint|docs)\.|^db\.(schema|jobs|payments|refunds|ledger|messages|audit)$|^system\.refunds$|^ui\.(widgets|inbox|ledger|first_run)$]])
+set_property(TEST ${quick} APPEND PROPERTY LABELS quick)
+
 # The order in which programs start: the longest first, and those that mostly wait beside those that compute.
 set(cost 1000)
-foreach(name system.payments db.reconciliation.1 system.workspace ui.pages.1 system.metrics db.reconciliation.2 system.providers
-    ui.pages.2 system.server db.payments system.reconciliation ui.pages.3 system.restore ui.overview system.crash db.books.1 db.books.2
-    system.people ui.shell system.amqp ui.reconciliation system.messages ui.reports db.outgoing db.accounting ui.actions system.marketplace
-    ui.payments system.cache db.people ui.walk ui.db ui.setup ui.inbox system.audit db.db db.ledger ui.ledger system.refunds
-    model.payment system.bench db.storage system.weather unit.http db.stages db.metrics ui.first_run ui.engine db.audit)
+foreach(name system.payments ui.walk db.reconciliation.2 system.providers system.workspace db.accounting db.books.2 system.metrics
+    db.outgoing system.server db.reconciliation.1 system.restore ui.overview system.crash db.books.1 system.amqp db.simulation
+    system.people ui.payments system.messages ui.pages.3 system.reconciliation model.payment ui.pages.2 system.cache ui.pages.1
+    db.payments system.audit db.db ui.shell system.marketplace ui.reports system.refunds ui.inbox system.bench ui.actions
+    system.weather db.people db.ledger ui.reconciliation ui.db unit.http ui.setup db.storage db.stages ui.ledger db.overview
+    db.metrics ui.first_run ui.engine)
   math(EXPR cost "${cost} - 1")
   if(TEST ${name})
     set_tests_properties(${name} PROPERTIES COST ${cost})
