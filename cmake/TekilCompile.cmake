@@ -2,6 +2,7 @@
 # CMAKE_COMPILE_WARNING_AS_ERROR, which the developer presets and CI set, makes the warnings errors.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # A version manager's launcher takes longer than the scripts, of which one runs for each target.
+# Use this variable, not Python3::Interpreter: its path would change at the second configure, and cause a rebuild.
 execute_process(COMMAND "${Python3_EXECUTABLE}" -c "import sys; print(sys.executable, end='')"
   OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)
 set(CMAKE_CXX_STANDARD 20)

@@ -62,7 +62,7 @@ endif()
 
 # tekil_test(<name> <label> <command…>): a test whose CPU time packaging/test reports.
 function(tekil_test name label)
-  add_test(NAME ${name} COMMAND Python3::Interpreter -BS "${CMAKE_CURRENT_SOURCE_DIR}/support/cpu_time.py" ${name} ${ARGN})
+  add_test(NAME ${name} COMMAND "${Python3_EXECUTABLE}" -BS "${CMAKE_CURRENT_SOURCE_DIR}/support/cpu_time.py" ${name} ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 2400)
 endfunction()
 
@@ -120,14 +120,14 @@ foreach(script layers sources paths wording migrations selftest unity_selftest)
   tekil_test(lint.${script} lint ${Python3_EXECUTABLE} -B "${CMAKE_CURRENT_SOURCE_DIR}/lint/${script}.py")
 endforeach()
 
-add_test(NAME docs.links COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/links.py")
+add_test(NAME docs.links COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/links.py")
 if(TEKIL_UI)
   add_test(NAME docs.commands
-    COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/commands.py" "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+    COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/commands.py" "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endif()
 
-add_test(NAME install.setup COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/install/setup_test.py")
-add_test(NAME install.progress COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/install/progress_test.py")
+add_test(NAME install.setup COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/install/setup_test.py")
+add_test(NAME install.progress COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/install/progress_test.py")
 
 tekil_test(model.payment model "${CMAKE_CURRENT_SOURCE_DIR}/model/check.sh")
 
