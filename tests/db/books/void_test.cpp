@@ -21,6 +21,9 @@ class VoidTest : public QObject {
     std::string voidFile(const std::string& file)
     {
         const std::string start = quoted(m_shop->sql("select clock_timestamp()"));
+        // Not found by time: a void posts on the file's business day, which may have ended.
+        const std::string earlier = quoted(
+            m_shop->sql("select array(select transaction_id from tekil.ledger_transaction)"));
         std::string state = m_shop->act("void_settlement", file);
         if (state != "executed")
             return state;
@@ -31,8 +34,8 @@ class VoidTest : public QObject {
             = m_shop->sql(
                   "select string_agg(purpose || ' ' || minor, ', ' order by minor, purpose) from (select purpose, "
                   "sum(amount_minor) as minor from tekil.ledger_entry join tekil.account using (account_id) "
-                  "where posted_at > "
-                  + start + " group by purpose) e where minor <> 0")
+                  "where transaction_id <> all ("
+                  + earlier + ") group by purpose) e where minor <> 0")
               + "; " + count("reconciliation_case where opened_at < " + start + " and resolved_at > " + start) + " "
               + count("reconciliation_case where state = 'open' and facts ? 'voided' and opened_at > " + start);
         return previewed == actual ? state : "previewed " + previewed + ", but did " + actual;
