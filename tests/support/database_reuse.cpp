@@ -51,7 +51,8 @@ std::string reusableTemplate()
         runSql(superuserOf("postgres"), "select pg_reload_conf()");
         runSql(superuserOf("postgres"),
                "create database " + made + " strategy file_copy template " + kTemplateDatabase);
-        runSql(superuserOf(made), contentOf(sourceDirectory() + "/tests/support/database_reuse.sql"));
+        for (const char* file : {"database_plans.sql", "database_reuse.sql"})
+            runSql(superuserOf(made), contentOf(sourceDirectory() + "/tests/support/" + file));
         closeSql(superuserOf(made));
         return made;
     }();
