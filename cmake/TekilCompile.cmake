@@ -118,12 +118,16 @@ function(tekil_sources target)
   target_sources(${target} PRIVATE ${units})
 endfunction()
 
-# tekil_room(<target> <folder> [libraries…]): a folder is a library; every .cpp in it and below it belongs to it.
+# tekil_room(<target> <folder> [libraries…] [PAGES <folder>…]): a folder is a library; every .cpp in it and below it belongs to it.
+# So do those of PAGES: folders that only the first may include.
 function(tekil_room target folder)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.cpp")
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" "" PAGES)
+  set(patterns ${folder} ${arg_PAGES})
+  list(TRANSFORM patterns REPLACE ".+" "${CMAKE_SOURCE_DIR}/\\0/*.cpp")
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
   add_library(${target} STATIC)
   tekil_sources(${target} ${sources})
-  target_link_libraries(${target} PUBLIC tekil_options ${ARGN})
+  target_link_libraries(${target} PUBLIC tekil_options ${arg_UNPARSED_ARGUMENTS})
   if(TEKIL_PRECOMPILED)
     target_precompile_headers(${target} REUSE_FROM ${TEKIL_PRECOMPILED})
   endif()

@@ -17,30 +17,11 @@ tekil_room(tekil_ui_records ui/records tekil_ui_lists)
 tekil_room(tekil_ui_charts ui/charts tekil_shell)
 target_link_libraries(tekil_ui_charts PRIVATE Qt6::Charts)
 
-# The pages. None links another; tests/lint/layers.py checks that.
-tekil_room(tekil_ui_overview ui/overview tekil_ui_records tekil_ui_charts)
-tekil_room(tekil_ui_inbox ui/inbox tekil_ui_records)
-tekil_room(tekil_ui_actions ui/actions tekil_ui_records)
-tekil_room(tekil_ui_reconciliation ui/reconciliation tekil_ui_records)
-tekil_room(tekil_ui_payments ui/payments tekil_ui_records)
-tekil_room(tekil_ui_ledger ui/ledger tekil_ui_records tekil_ui_charts)
-tekil_room(tekil_ui_record ui/record tekil_ui_records)
-tekil_room(tekil_ui_transactions ui/transactions tekil_ui_records)
-tekil_room(tekil_ui_messages ui/messages tekil_ui_records)
-tekil_room(tekil_ui_customers ui/customers tekil_ui_records)
-tekil_room(tekil_ui_setup ui/setup tekil_ui_records)
-tekil_room(tekil_ui_engine ui/engine tekil_shell)
-target_link_libraries(tekil_ui_engine PRIVATE Qt6::Network)
-tekil_room(tekil_ui_metrics ui/metrics tekil_ui_records tekil_ui_charts)
-tekil_room(tekil_ui_insights ui/insights tekil_ui_records tekil_ui_charts)
-tekil_room(tekil_ui_reports ui/reports tekil_ui_records)
-tekil_room(tekil_ui_days ui/days tekil_ui_records)
-tekil_room(tekil_ui_handover ui/handover tekil_ui_records)
-tekil_room(tekil_ui_audit ui/audit tekil_ui_records)
-
-tekil_room(tekil_ui ui/pages tekil_ui_overview tekil_ui_inbox tekil_ui_actions tekil_ui_reconciliation tekil_ui_handover
-  tekil_ui_payments tekil_ui_ledger tekil_ui_record tekil_ui_messages tekil_ui_engine tekil_ui_metrics tekil_ui_reports tekil_ui_audit
-  tekil_ui_customers tekil_ui_setup tekil_ui_days tekil_ui_insights tekil_ui_transactions)
+# One library compiles sooner than one for each page. No page includes another; tests/lint/layers.py checks that.
+tekil_room(tekil_ui ui/pages tekil_ui_records tekil_ui_charts
+  PAGES ui/overview ui/inbox ui/actions ui/reconciliation ui/payments ui/ledger ui/record ui/transactions ui/messages ui/customers
+    ui/setup ui/engine ui/metrics ui/insights ui/reports ui/days ui/handover ui/audit)
+target_link_libraries(tekil_ui PRIVATE Qt6::Network)
 tekil_room(tekil_ui_bench ui/bench tekil_ui)
 
 get_directory_property(libraries BUILDSYSTEM_TARGETS)

@@ -14,12 +14,17 @@ QT_IN_CORE = ("core/reconciliation",)
 
 
 def rooms(path: str, command: str) -> dict:
-    """target -> (folder, the targets it links directly)"""
+    """target -> (folder, the targets it links directly). Each folder after PAGES counts as a target of its own."""
     if not exists(path):
         return {}
     text = re.sub(r"#[^\n]*", "", read(path))
     calls = re.findall(r"\b%s\(\s*(\w+)\s+([\w/]+)([^)]*)\)" % command, text)
-    return {target: (folder, libraries.split()) for target, folder, libraries in calls}
+    found = {}
+    for target, folder, arguments in calls:
+        libraries, _, pages = arguments.partition("PAGES")
+        found[target] = (folder, libraries.split() + pages.split())
+        found |= {page: (page, libraries.split()) for page in pages.split()}
+    return found
 
 
 def reach(all_rooms: dict) -> dict:
@@ -102,9 +107,6 @@ problems = []
 all_rooms = rooms("core/CMakeLists.txt", "tekil_room") | rooms("ui/CMakeLists.txt", "tekil_room")
 all_rooms |= {"tekil_base": all_rooms.get("tekil_base", ("core/base", []))}
 may_include = reach(all_rooms)
-pages = {all_rooms[page][0] for page in all_rooms.get("tekil_ui", ("", []))[1]}
-problems += [("ui/CMakeLists.txt", 1, "pages", "%s links the page %s; move what they share to ui/records" % (page, other))
-             for page in pages for other in may_include[page] & pages - {page}]
 beast = []
 for name in files(".cpp", ".h", under=("app", "core", "ui", "tests")):
     content = read(name)
