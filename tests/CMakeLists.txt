@@ -2,6 +2,10 @@
 set(CMAKE_AUTOMOC ON)
 # Test code runs once, so optimizing it costs more time than it saves. The libraries under test keep their flags.
 add_compile_options(-O0)
+# Cleanup code for exceptions takes a sixth of the compile time. An exception that reaches a test ends it either way.
+if(TEKIL_QUICK_BUILD)
+  add_compile_options(-fno-exceptions)
+endif()
 # Qt also defines the absolute source and build folders, for QFINDTESTDATA. No test uses it, and ccache would miss.
 set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 tekil_precompile(pch_test HEADERS QTest QJsonArray QJsonDocument QJsonObject QTemporaryDir future LIBRARIES tekil_base Qt6::Test)
@@ -155,6 +159,10 @@ tekil_tests(db payments tekil_test_books tekil_sandbox tekil_api)
 tekil_tests(db stages tekil_test_books)
 tekil_tests(db outgoing tekil_test_books)
 tekil_tests(db simulation tekil_test_books)
+if(TEKIL_QUICK_BUILD) # it throws, so the precompiled header does not fit
+  target_compile_options(test_db_simulation PRIVATE -fexceptions)
+  set_target_properties(test_db_simulation PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+endif()
 tekil_tests(db storage tekil_test_books tekil_setup)
 tekil_tests(db ledger tekil_test_books)
 tekil_tests(db people tekil_test_books tekil_notifications tekil_secrets)

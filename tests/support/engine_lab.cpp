@@ -2,6 +2,7 @@
 
 #include "core/base/json.h"
 #include "core/base/uuid.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/lab_traffic.h"
 #include "tests/support/paths.h"
 #include "tests/support/scratch.h"
@@ -278,7 +279,7 @@ std::vector<Reply> EngineLab::postInParallel(std::string_view body, std::string_
 {
     std::vector<std::future<Reply>> waiting;
     for (int i = 0; i < times; ++i)
-        waiting.push_back(std::async(std::launch::async, [this, body, key] { return post(body, key); }));
+        waiting.push_back(inThread([this, body, key] { return post(body, key); }));
     std::vector<Reply> replies;
     for (auto& each : waiting)
         replies.push_back(each.get());

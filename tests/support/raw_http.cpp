@@ -1,12 +1,14 @@
 #include "tests/support/raw_http.h"
 
+#include <QtGlobal>
+
 #include <arpa/inet.h>
 #include <cerrno>
 #include <charconv>
+#include <cstring>
 #include <netinet/in.h>
 #include <poll.h>
 #include <sys/socket.h>
-#include <system_error>
 #include <unistd.h>
 #include <utility>
 
@@ -49,7 +51,7 @@ void bindToAnyPort(int socket)
 {
     const sockaddr_in address = loopback(0);
     if (::bind(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
-        throw std::system_error(errno, std::generic_category(), "no port is free");
+        qFatal("no port is free: %s", std::strerror(errno));
 }
 
 } // namespace

@@ -25,6 +25,10 @@ bool registerTest(MakeTest make);
 #define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 30'000)
 #define QTRY_VERIFY2(condition, message) QTRY_VERIFY2_WITH_TIMEOUT(condition, message, 30'000)
 #define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, 30'000)
+// After a timeout, Qt waits again, only to report how long would have been enough. The test fails either way, and that
+// step compiles the condition four more times.
+#undef QTRY_TIMEOUT_DEBUG_IMPL
+#define QTRY_TIMEOUT_DEBUG_IMPL(...)
 
 // What a comparison prints where it fails; Qt knows no std::string.
 template <>

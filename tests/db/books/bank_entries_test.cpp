@@ -1,5 +1,6 @@
 // Payouts arrive as banks print them: a weekend in one deposit, gross beside a commission, or under a trace id.
 #include "tests/db/books/shop_books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -77,8 +78,7 @@ class BankEntriesTest : public QObject {
         m_shop->sql("update tekil.payout set next_at = clock_timestamp()");
         auto match = must(db::Transaction::begin(m_shop->engine));
         must(match.run(sql::settlement::settlePayouts, db::Params().add(m_shop->instance).add(std::int64_t{10})));
-        auto imported = std::async(std::launch::async,
-                                   [&] { return SettlementBooks::importWith(m_shop->importer, content); });
+        auto imported = inThread([&] { return SettlementBooks::importWith(m_shop->importer, content); });
         const std::string blocked = "select count(*) from pg_stat_activity where application_name = 'tekil settlement' "
                                     "and wait_event_type = 'Lock' and datname = current_database()";
         while (imported.wait_for(std::chrono::milliseconds(5)) != std::future_status::ready

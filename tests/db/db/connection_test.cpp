@@ -1,6 +1,7 @@
 // What a connection, a transaction and bound values promise: exact values, and errors that tell what happened.
 #include "core/db/connection.h"
 #include "tests/support/cluster.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -44,7 +45,7 @@ void waitUntilAsleep(const TestDatabase& database, const std::string& pid)
 // Ends the backend once it is inside pg_sleep.
 std::future<void> terminateWhenAsleep(const TestDatabase& database, const std::string& pid)
 {
-    return std::async(std::launch::async, [&database, pid] {
+    return test::inThread([&database, pid] {
         waitUntilAsleep(database, pid);
         database.sql("SELECT pg_terminate_backend(" + pid + ")");
     });

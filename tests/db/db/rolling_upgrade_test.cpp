@@ -2,6 +2,7 @@
 #include "core/db/compatibility.h"
 #include "core/db/preflight.h"
 #include "tests/support/cluster.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
@@ -89,7 +90,7 @@ class RollingUpgradeTest : public QObject {
     }
     std::future<Result<MigrationReport>> startUpgradeTo(const LaterRelease& release) const
     {
-        return std::async(std::launch::async, [this, &release] { return upgradeTo(release); });
+        return test::inThread([this, &release] { return upgradeTo(release); });
     }
     // The connection and the heartbeat of an engine of this release.
     Connection startEngine() const

@@ -2,6 +2,7 @@
 // not.
 #include "tests/db/payments/books.h"
 #include "tests/support/database_reuse.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -164,7 +165,7 @@ void AccountsTest::transfersThatCrossNeverDeadlock()
                  std::string());
     std::vector<std::future<std::string>> running;
     for (int worker = 0; worker < 20; ++worker)
-        running.push_back(std::async(std::launch::async, [&books, other, worker] {
+        running.push_back(inThread([&books, other, worker] {
             db::Connection own = connectTo(books.database, "tekil_owner");
             std::string refused;
             for (int i = 0; i < 10; ++i) {

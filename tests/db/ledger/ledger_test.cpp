@@ -1,5 +1,6 @@
 // The books: append-only for everybody, balanced by the statement that writes them, and funded once for each id.
 #include "tests/db/payments/books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -221,7 +222,7 @@ void LedgerTest::twentyCallsWithOneIdAtOnceMoveMoneyOnce()
     const Uuid id = Uuid::next();
     std::vector<std::future<bool>> running;
     for (int i = 0; i < 20; ++i)
-        running.push_back(std::async(std::launch::async, [&books, id] {
+        running.push_back(inThread([&books, id] {
             db::Connection own = connectTo(books.database, "tekil_owner");
             return ledger::fundAccount(own, id, books.account, 700, "desk").ok();
         }));
@@ -237,7 +238,7 @@ void LedgerTest::aHundredFirstCreditsAtOnceAreAllApplied()
     Books books(0);
     std::vector<std::future<int>> running;
     for (int thread = 0; thread < 50; ++thread)
-        running.push_back(std::async(std::launch::async, [&books, thread] {
+        running.push_back(inThread([&books, thread] {
             db::Connection own = connectTo(books.database, "tekil_owner");
             int done = 0;
             for (int i = 0; i < 2; ++i)

@@ -1,6 +1,7 @@
 // Posting modes: however an account is posted to, switched and crashed into, it has what its entries say, never less
 // than nothing, and what was reserved goes back to where it came from.
 #include "tests/db/payments/books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -304,13 +305,13 @@ void PostingModeTest::writersReadersAndSwitchesAtOnceKeepTheBooks()
     std::atomic<bool> ended = false;
     std::vector<std::future<void>> at;
     for (int i = 0; i < kWriters; ++i)
-        at.push_back(std::async(std::launch::async, [&, i] {
+        at.push_back(inThread([&, i] {
             Desk desk(books, i + 1);
             for (int n = 0; n < 3; ++n)
                 credited += desk.pay(1 + (i + n) % 7, "captured");
         }));
     for (int i = 0; i < kDebtors; ++i) // near zero: most of them find too little
-        at.push_back(std::async(std::launch::async, [&] {
+        at.push_back(inThread([&] {
             db::Connection owner = connectTo(books.database, "tekil_owner");
             for (int n = 0; n < 10; ++n) {
                 const auto moved = ledger::moveMoney(owner, Uuid::next(), collection, books.account, 20, "test");
@@ -321,7 +322,7 @@ void PostingModeTest::writersReadersAndSwitchesAtOnceKeepTheBooks()
                     qFatal("%s", moved.error().detail.c_str());
             }
         }));
-    auto reader = std::async(std::launch::async, [&] {
+    auto reader = inThread([&] {
         db::Connection own = connectTo(books.database, "tekil_owner");
         std::string bad;
         while (!ended && bad.empty())
@@ -330,7 +331,7 @@ void PostingModeTest::writersReadersAndSwitchesAtOnceKeepTheBooks()
                     bad += check.name + ": " + problem.subject + " " + problem.what + "\n";
         return bad;
     });
-    auto switcher = std::async(std::launch::async, [&] {
+    auto switcher = inThread([&] {
         db::Connection own = connectTo(books.database, "tekil_owner");
         for (int n = 0; !ended; ++n) {
             const PostingMode mode = kModes[std::size_t(n) % 3].second;

@@ -1,9 +1,8 @@
 // The events that a merchant can list: who gets them, their order under concurrent relays, and their retention.
 #include "core/messages/event_retention.h"
 #include "tests/db/messages/outbox.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
-
-#include <future>
 
 using namespace tekil;
 using namespace tekil::test;
@@ -61,7 +60,7 @@ private Q_SLOTS:
         must(second.exec("set lock_timeout = 0"));
         auto open = must(db::Transaction::begin(first));
         relayOutcome(first, slow);
-        auto other = std::async(std::launch::async, [&] { relayOutcome(second, fast); });
+        auto other = inThread([&] { relayOutcome(second, fast); });
         const bool hasRun = stepUntil(
             [] {},
             [&] {

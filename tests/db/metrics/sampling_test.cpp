@@ -1,6 +1,7 @@
 // Stored, plotted and exported values against known traffic.
 #include "tests/db/metrics/two_engines.h"
 #include "tests/support/database_reuse.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <future>
@@ -181,7 +182,7 @@ private Q_SLOTS:
         std::future<bool> waited;
         auto blocker = must(db::Transaction::begin(fleet.books.owner));
         const std::string pid(must(blocker.exec("lock table tekil.payment; select pg_backend_pid()")).text(0, 0));
-        waited = std::async(std::launch::async, [&] { return waiter.exec("select from tekil.payment").ok(); });
+        waited = inThread([&] { return waiter.exec("select from tekil.payment").ok(); });
         QTRY_COMPARE(fleet.books.sql("select count(*) from pg_locks where not granted"), "1");
         for (int i = 0; i < 2; ++i) {
             fleet.second += 10;

@@ -1,6 +1,7 @@
 // What contradicts the books, or what they could not take, is a case in the same transaction: once, however often it is
 // told.
 #include "tests/db/payments/books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -220,7 +221,7 @@ void CasesTest::twoTellersAtOnceMakeOneCase()
     const Wanted paid = failed("1");
     std::vector<std::future<void>> running;
     for (int i = 0; i < 4; ++i)
-        running.push_back(std::async(std::launch::async, [this, &paid] {
+        running.push_back(inThread([this, &paid] {
             db::Connection own = connectTo(m_books->database);
             for (int times = 0; times < 20; ++times)
                 must(own.exec("select tekil.open_cases(array['late_capture'], array['" + paid.id.text()

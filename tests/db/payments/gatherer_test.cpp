@@ -5,6 +5,7 @@
 #include "tests/db/payments/answer_cutter.h"
 #include "tests/db/payments/pipeline_desk.h"
 #include "tests/support/database_reuse.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QScopeGuard>
@@ -289,7 +290,7 @@ void GathererTest::aBadRowAloneIsUnknownAfterItsAnswer()
     QVERIFY(desk.bank->setScript(R"({"rules":[{"do":"capture","hold":"after"}]})").ok()); // their answers come together
     std::vector<Order> all = orders(30, "good");
     all.insert(all.begin() + 11, {.invoice = "bad", .amountMinor = 666});
-    auto paying = std::async(std::launch::async, [&] { return desk.till->payAtOnce(all); });
+    auto paying = inThread([&] { return desk.till->payAtOnce(all); });
     QTRY_COMPARE(desk.bank->counts().held, std::uint64_t(31));
     desk.bank->release();
     const std::vector<Response> answers = paying.get();

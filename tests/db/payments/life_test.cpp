@@ -1,5 +1,6 @@
 // claim, accept, attempt, finish by the engine's own statements: one key one record, money held once and moved once.
 #include "tests/db/payments/books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -75,7 +76,7 @@ void LifeTest::aClaimWaitsForAnUncommittedOneAndThenSeesIt()
     QCOMPARE(
         must(holding.run(sql::operations::claim, Books::claimParams(books.merchant, {first}, books.instance))).count(),
         1);
-    auto waiting = std::async(std::launch::async, [&] {
+    auto waiting = inThread([&] {
         return must(other.run(sql::operations::claim, Books::claimParams(books.merchant, {second}, books.instance)))
             .count();
     });
@@ -97,7 +98,7 @@ void LifeTest::aClaimWinsWhenTheOneItWaitedForIsRolledBack()
     QCOMPARE(
         must(holding.run(sql::operations::claim, Books::claimParams(books.merchant, {first}, books.instance))).count(),
         1);
-    auto waiting = std::async(std::launch::async, [&] {
+    auto waiting = inThread([&] {
         return must(other.run(sql::operations::claim, Books::claimParams(books.merchant, {second}, books.instance)))
             .count();
     });
@@ -168,7 +169,7 @@ void LifeTest::sixConcurrentHoldsOfOneThousandOnFiveThousandMakeFive()
     QCOMPARE(books.claim(all), 6);
     std::vector<std::future<std::string>> running;
     for (const Wanted& wanted : all)
-        running.push_back(std::async(std::launch::async, [&books, wanted] {
+        running.push_back(inThread([&books, wanted] {
             db::Connection own = connectTo(books.database);
             return books.acceptWith(own, {wanted}).front();
         }));

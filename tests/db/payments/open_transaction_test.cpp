@@ -2,11 +2,10 @@
 #include "core/jobs/job_connection.h"
 #include "tests/db/payments/books.h"
 #include "tests/support/database_reuse.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
-
-#include <future>
 
 using namespace tekil;
 using namespace tekil::test;
@@ -64,7 +63,7 @@ private Q_SLOTS:
         const std::string account = std::to_string(books.account);
         auto other = must(db::Transaction::begin(books.owner));
         must(other.exec("update tekil.account set available_minor = available_minor where account_id = " + account));
-        auto moving = std::async(std::launch::async, [&] {
+        auto moving = inThread([&] {
             return books.engine.exec("select tekil.move_accounts(array[row (gen_random_uuid(), 'entry', 1, " + account
                                      + ", 5, 'TRY', null)::tekil.effect_row], '{}', now())");
         });

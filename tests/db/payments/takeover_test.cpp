@@ -1,6 +1,7 @@
 // Leases by the engine's own statements: one taker an expired lease, epochs that only rise, times by the database's
 // clock, places by provider, and what may never be sent again.
 #include "tests/db/payments/books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -76,7 +77,7 @@ void TakeoverTest::ofTwentyTakersOneGetsTheLease()
         expire();
         std::vector<std::future<std::int64_t>> running;
         for (db::Connection& taker : takers)
-            running.push_back(std::async(std::launch::async, [&] {
+            running.push_back(inThread([&] {
                 const db::Rows rows = take(taker);
                 return rows.count() == 1 ? rows.int64(0, 1) : std::int64_t(0);
             }));
@@ -118,7 +119,7 @@ void TakeoverTest::aLeaseCountsFromWhenItsLockWasHad()
     db::Connection other = connectTo(m_books->database);
     auto holding = must(db::Transaction::begin(other));
     must(holding.exec("select from tekil.idempotency_record for no key update"));
-    auto run = std::async(std::launch::async, [&] { return m_books->openAttempt(waiting.id).empty() ? 0 : 1; });
+    auto run = inThread([&] { return m_books->openAttempt(waiting.id).empty() ? 0 : 1; });
     QVERIFY(waitForALock(*m_books));
     m_books->sql("create table public.released as select clock_timestamp() as at");
     QVERIFY(holding.commit().ok());

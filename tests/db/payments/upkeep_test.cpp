@@ -2,6 +2,7 @@
 // back, failed payments that are asked for once more, rows that a failover lost. Time is moved by writing the rows'
 // times.
 #include "tests/db/payments/books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -137,7 +138,7 @@ void UpkeepTest::twoSweepersShareTheWork()
     age();
     std::vector<std::future<std::int64_t>> running;
     for (int i = 0; i < 3; ++i)
-        running.push_back(std::async(std::launch::async, [this] {
+        running.push_back(inThread([this] {
             db::Connection own = connectTo(m_books->database);
             std::int64_t all = 0;
             for (std::int64_t shrunk = -1; shrunk != 0;) {
@@ -193,7 +194,7 @@ void UpkeepTest::anAttemptOpenedWhileTheReleaseWaitedKeepsItsLease()
     params.add(std::vector<Uuid>{waiting.id}).add(std::vector<std::int64_t>{1}).add(std::vector<std::string>{"{}"});
     must(sending.run(sql::operations::openAttempts,
                      params.add(m_books->instance).add("30 s").add("500 ms").addNull().addNull()));
-    auto releasing = std::async(std::launch::async, [&] { return release(waiting.id); });
+    auto releasing = inThread([&] { return release(waiting.id); });
     for (int i = 0;
          i < 500 && m_books->sql("select count(*) from pg_stat_activity where wait_event_type = 'Lock'") == "0"; ++i)
         QTest::qWait(10);

@@ -1,12 +1,12 @@
 // What the absence of a charge from files means: nothing, unless they prove that they have every charge of all the time
 // in which it could have been made.
 #include "tests/db/reconciliation/settlement_books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
 
 #include <chrono>
-#include <future>
 
 using namespace tekil;
 using namespace tekil::test;
@@ -187,7 +187,7 @@ void AbsencesTest::anAttemptThatIsMadeMeanwhileIsNotOverlooked()
     QTest::qWait(200);
     m_books->import(bankFile({m_paidLine}, lastHour()));
     const std::string record = "from tekil.idempotency_record where operation_id = '" + unknown.id.text() + "'";
-    auto sent = std::async(std::launch::async, [&] {
+    auto sent = inThread([&] {
         m_books->sql("do $$ begin perform " + record
                      + " for update; while not exists (select from pg_locks where not granted) loop perform "
                        "pg_sleep(0.01); end loop; update tekil.provider_attempt set send_before = clock_timestamp() + "
@@ -196,7 +196,7 @@ void AbsencesTest::anAttemptThatIsMadeMeanwhileIsNotOverlooked()
     });
     QTRY_COMPARE(m_books->sql("select count(*) from (select " + record + " for update skip locked) free"),
                  std::string("0"));
-    auto applied = std::async(std::launch::async, [this] { return m_books->apply(); });
+    auto applied = inThread([this] { return m_books->apply(); });
     QCOMPARE(applied.get(), std::string("1 wait"));
     sent.get();
     QCOMPARE(m_books->statusOf(unknown.id), std::string("Unknown"));

@@ -2,6 +2,7 @@
 #include "core/reconciliation/file_effects.h"
 #include "sql_queries.h"
 #include "tests/db/reconciliation/settlement_books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -42,8 +43,7 @@ private Q_SLOTS:
         auto batch = must(db::Transaction::begin(books.engine));
         must(batch.run(sql::settlement::apply,
                        db::Params().add(books.instance).add(file).add(std::int64_t{enginesShare})));
-        auto command = std::async(std::launch::async,
-                                  [&] { return reconciliation::applyFileEffects(books.importer, file); });
+        auto command = inThread([&] { return reconciliation::applyFileEffects(books.importer, file); });
         const auto hasEnded = [&] {
             return command.wait_for(std::chrono::milliseconds(5)) == std::future_status::ready;
         };

@@ -1,6 +1,7 @@
 // Settlement files on their way in: what is new is stored once, whatever comes again, and a file that does not hold to
 // what it says of itself counts for nothing.
 #include "tests/db/reconciliation/settlement_books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -9,7 +10,6 @@
 #include <zlib.h>
 
 #include <fstream>
-#include <future>
 
 using namespace tekil;
 using namespace tekil::test;
@@ -155,7 +155,7 @@ void ImportTest::fromTwoDesksAtOnceEachLineIsStoredOnce()
     const std::string same = bankFile(all);
     auto other = must(reconciliation::connectForImport(m_books->database.dsn("tekil_engine")));
     const auto both = [&](const std::string& one, const std::string& two) {
-        auto first = std::async(std::launch::async, [&] { return must(SettlementBooks::importWith(other, one)); });
+        auto first = inThread([&] { return must(SettlementBooks::importWith(other, one)); });
         const auto second = m_books->import(two);
         return std::pair(first.get(), second);
     };

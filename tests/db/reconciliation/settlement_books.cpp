@@ -1,5 +1,7 @@
 #include "tests/db/reconciliation/settlement_books.h"
 
+#include "tests/support/in_thread.h"
+
 namespace tekil::test {
 
 MemoryFile::MemoryFile(const std::string& content) : m_fd(memfd_create("settlement", MFD_CLOEXEC))
@@ -110,7 +112,7 @@ void SettlementBooks::applyInTwoEngines() const
         .statementTimeoutMs = 0, .lockTimeoutMs = 0, .extra = jobs::batchSettings("test").extra};
     auto one = must(db::Connection::open(database.dsn("tekil_engine"), noTimeouts));
     auto other = must(db::Connection::open(database.dsn("tekil_engine"), noTimeouts));
-    auto first = std::async(std::launch::async, [&] { return applyWith(one); });
+    auto first = inThread([&] { return applyWith(one); });
     applyWith(other);
     first.get();
 }

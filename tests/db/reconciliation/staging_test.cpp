@@ -1,6 +1,7 @@
 // A large file is imported in many transactions, and nobody sees any of it before the last one.
 #include "core/reconciliation/import_transaction.h"
 #include "tests/db/reconciliation/bank_account.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -174,14 +175,12 @@ void StagingTest::overlappingFilesAtOnceCountOnce()
     const std::string waits = "select count(*) from pg_stat_activity where query ~ 'pg_try_advisory_lock' and pid = "
                               + std::to_string(other.announcedPid());
     std::future<reconciliation::ImportReport> second;
-    const auto first = m_books->import(bankFile({lines.begin(), lines.begin() + 4}), staged([&] {
-                                           if (!second.valid())
-                                               second = std::async(std::launch::async, [&] {
-                                                   return must(
-                                                       SettlementBooks::importWith(other, bankFile(lines), staged()));
-                                               });
-                                           return QTest::qWaitFor([&] { return m_books->sql(waits) == "1"; }, 30'000);
-                                       }));
+    const auto first = m_books->import(
+        bankFile({lines.begin(), lines.begin() + 4}), staged([&] {
+            if (!second.valid())
+                second = inThread([&] { return must(SettlementBooks::importWith(other, bankFile(lines), staged())); });
+            return QTest::qWaitFor([&] { return m_books->sql(waits) == "1"; }, 30'000);
+        }));
     const auto report = second.get();
     QCOMPARE(first.inserted, 4);
     QCOMPARE(report.inserted, 2);

@@ -1,6 +1,7 @@
 // Refunds by the engine's own statements: what is held, what is given back, what an answer proves, what never happens
 // twice.
 #include "tests/db/refunds/refund_books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -89,7 +90,7 @@ void RefundTest::twoRefundsOfSixtyAtOnceAreOne()
         const Wanted paid = m_books->pay("r" + std::to_string(round), 10'000);
         std::vector<std::future<std::string>> running;
         for (int i = 0; i < 2; ++i)
-            running.push_back(std::async(std::launch::async, [this, &paid] {
+            running.push_back(inThread([this, &paid] {
                 db::Connection own = connectTo(m_books->database);
                 return RefundBooks::startWith(own, Uuid::next(), paid.id, 6'000);
             }));
@@ -113,7 +114,7 @@ void RefundTest::aHundredOnesAndAFiftyNeverExceed()
 {
     std::vector<std::future<int>> running;
     for (int thread = 0; thread < 10; ++thread)
-        running.push_back(std::async(std::launch::async, [this, thread] {
+        running.push_back(inThread([this, thread] {
             db::Connection own = connectTo(m_books->database);
             int started = 0;
             for (int i = 0; i < 10; ++i)
@@ -144,7 +145,7 @@ void RefundTest::aRefundWithTheSameIdIsOne()
     const Uuid refund = Uuid::next();
     std::vector<std::future<std::string>> running;
     for (int i = 0; i < 20; ++i)
-        running.push_back(std::async(std::launch::async, [this, refund] {
+        running.push_back(inThread([this, refund] {
             db::Connection own = connectTo(m_books->database);
             return RefundBooks::startWith(own, refund, m_books->paid.id, 4'000);
         }));

@@ -1,11 +1,10 @@
 // What people prove of an Unknown payment, executed: charged (of its own or of other money) or not charged, once, and
 // never while a send may be under way.
 #include "tests/db/refunds/refund_books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
-
-#include <future>
 
 using namespace tekil;
 using namespace tekil::test;
@@ -154,7 +153,7 @@ void ResolutionTest::ofTwoWhoResolveAtOnceOneDoes()
 {
     for (int round = 0; round < 10; ++round) {
         const Wanted wanted = unknown("r" + std::to_string(round), 1'000);
-        auto first = std::async(std::launch::async, [&] { return resolve(wanted.id, "charged"); });
+        auto first = inThread([&] { return resolve(wanted.id, "charged"); });
         const std::string second = resolve(wanted.id, "not_charged");
         const std::string one = first.get();
         QVERIFY((one == "done") != (second == "done"));

@@ -1,5 +1,6 @@
 // Authorizations: capture, cancellation and expiry, and how they race.
 #include "tests/db/stages/shop.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -78,7 +79,7 @@ private Q_SLOTS:
         const auto hold = m_shop->hold();
         std::vector<std::future<std::string>> starts;
         for (const char* kind : {"capture", "cancellation", "capture", "cancellation"})
-            starts.push_back(std::async(std::launch::async, [&, kind] {
+            starts.push_back(inThread([&, kind] {
                 auto own = connectTo(m_shop->books.database);
                 static constexpr sql::Statement kStart{"test.start_step",
                                                        "select coalesce(tekil.start_step(gen_random_uuid(), $1, $2, "

@@ -2,11 +2,10 @@
 #include "core/jobs/job_connection.h"
 #include "core/setup/storage.h"
 #include "tests/db/payments/books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
-
-#include <future>
 
 using namespace tekil;
 using namespace tekil::test;
@@ -117,7 +116,7 @@ private Q_SLOTS:
         auto expiry = must(db::Transaction::begin(keys.owner));
         QCOMPARE(must(expiry.exec("select shrunk from tekil.expire_keys(100)")).int64(0, 0), 1);
         const std::vector<Wanted> again{{.key = "key-1", .invoice = "2", .amountMinor = 1}};
-        auto claim = std::async(std::launch::async, [&] {
+        auto claim = inThread([&] {
             return keys.engine.run(sql::operations::claim, Books::claimParams(keys.merchant, again, keys.instance));
         });
         const bool waited = QTest::qWaitFor(

@@ -2,6 +2,7 @@
 #include "core/payments/retention.h"
 #include "core/setup/storage.h"
 #include "tests/db/payments/books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 #include "tests/support/timed_keys.h"
 
@@ -102,7 +103,7 @@ private Q_SLOTS:
             std::vector<Wanted> batch;
             for (const std::string& name : names)
                 batch.push_back(keys.want(name));
-            engines.push_back(std::async(std::launch::async, [&keys, batch] {
+            engines.push_back(inThread([&keys, batch] {
                 db::Connection own = connectTo(keys.database);
                 return must(own.run(sql::operations::claim, Books::claimParams(keys.merchant, batch, Uuid::next())))
                     .count();

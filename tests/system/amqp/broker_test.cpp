@@ -1,6 +1,7 @@
 // The RabbitMQ publisher and consumer against a real server, without an engine.
 #include "core/messages/amqp_broker.h"
 #include "tests/support/cluster.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/lab_traffic.h"
 #include "tests/support/proxy.h"
 #include "tests/support/test_main.h"
@@ -9,7 +10,6 @@
 
 #include <QScopeGuard>
 
-#include <future>
 #include <limits>
 
 using namespace tekil;
@@ -214,10 +214,9 @@ private Q_SLOTS:
         QVERIFY(connects(*awaitsConfirm) && connects(*fillsSocket));
         const auto large = messagesOf(Texts(500, std::string(60'000, 'x')), "payment.completed");
         rabbit().process().pause();
-        std::array calls{
-            std::async(std::launch::async, [&] { return awaitsConfirm->publish(m_database, messagesOf({"a"})); }),
-            std::async(std::launch::async, [&] { return fillsSocket->publish(m_database, large); }),
-            std::async(std::launch::async, [&] { return broker->publisher()->connect(); })};
+        std::array calls{inThread([&] { return awaitsConfirm->publish(m_database, messagesOf({"a"})); }),
+                         inThread([&] { return fillsSocket->publish(m_database, large); }),
+                         inThread([&] { return broker->publisher()->connect(); })};
         const auto deadline = std::chrono::steady_clock::now() + 10s; // the interface's limit
         for (auto& call : calls)
             call.wait_until(deadline);

@@ -3,6 +3,7 @@
 // so that exactly this operation is at exactly that place. Every kind of operation plays the same scenarios.
 #include "tests/support/crash_sample.h"
 #include "tests/support/exhaustive.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/lab_traffic.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
@@ -442,7 +443,7 @@ std::string Run::firstEngine()
         if (const Reply paid = Site::post(m_first->port(), m_scenario.provider, body, freshKey()); paid.status != 201)
             return "the payment before it got status " + std::to_string(paid.status) + " " + paid.body;
     }
-    m_asked = std::async(std::launch::async, [this] { return post(m_first->port()); });
+    m_asked = inThread([this] { return post(m_first->port()); });
     if (m_scenario.place() == "drain") {
         if (!waitFor("select exists (select from tekil.provider_attempt a join tekil.idempotency_record r using "
                      "(operation_id) where a.state = 'open' and r.idempotency_key = '"
@@ -783,7 +784,7 @@ void CrashEverywhereTest::whatIsDrainedWithAnOpenAttemptKeepsItsLease()
     QVERIFY(first != nullptr);
     std::vector<std::future<Reply>> asked;
     for (std::size_t i = 0; i < kProviderClasses.size(); ++i)
-        asked.push_back(std::async(std::launch::async, [&, i] {
+        asked.push_back(inThread([&, i] {
             return Site::post(first->port(), i, payment(kBehaviours[kNeverAnswered].amount),
                               "drain-" + std::to_string(i));
         }));

@@ -1,6 +1,7 @@
 // The answer table of the merchant API, against a real engine, a real bank and real sockets. After each test the
 // independent bookkeeper and `tekild verify` judge the books.
 #include "tests/support/engine_lab.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 #include "tests/support/version_2.h"
 
@@ -289,7 +290,7 @@ void AnswersTest::twoOfFourPaymentsFitIntoTwoThousand()
     const std::string poor = m_lab->openAccount("TRY", "2000.00");
     std::vector<std::future<int>> running;
     for (int i = 0; i < 4; ++i)
-        running.push_back(std::async(std::launch::async, [this, poor] {
+        running.push_back(inThread([this, poor] {
             return m_lab->post(payment("1000.00", "TRY", ",\"accountId\":" + poor), freshKey()).status;
         }));
     std::multiset<int> statuses;

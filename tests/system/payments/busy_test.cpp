@@ -1,6 +1,7 @@
 // A database in which somebody is always in the way, as a merchant sees it: a clean 503 that may be repeated with the
 // same key, never a decline and never a 500; and the same key runs once the way is free.
 #include "tests/support/engine_lab.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -78,7 +79,7 @@ void BusyTest::aHundredPaymentsAtOnceAllSucceedThoughEveryThirdWriteFails()
     breakTable("account", "if nextval('tekil.fault_hits') % 3 = 0 then raise 'busy' using errcode = '40001'; end if");
     std::vector<std::future<Reply>> waiting;
     for (int i = 0; i < 100; ++i)
-        waiting.push_back(std::async(std::launch::async, [this, &account] {
+        waiting.push_back(inThread([this, &account] {
             return m_lab->post(payment("1.00", "TRY", R"(,"accountId":)" + account), freshKey());
         }));
     int paid = 0;

@@ -1,6 +1,7 @@
 // The door of a real engine: HTTPS with its certificate changed while it runs, overload that burns no key, limits by
 // currency, methods and media types, and an endpoint that is not there.
 #include "tests/support/engine_lab.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 #include "tests/support/tls_client.h"
 
@@ -308,7 +309,7 @@ void DoorTest::aPreferenceIsReadInAnyForm()
     for (const Texts& lines :
          {Texts{"Prefer: respond-async, wait=20"}, Texts{"Prefer: wait=\"20\"; x=y", "Prefer: respond-async"}}) {
         BankHold next(*m_lab);
-        auto reply = std::async(std::launch::async, [&] { return m_lab->post(payment("33.00"), freshKey(), lines); });
+        auto reply = inThread([&] { return m_lab->post(payment("33.00"), freshKey(), lines); });
         QVERIFY(next.reaches(1));
         QVERIFY(reply.wait_for(1500ms) == std::future_status::timeout);
         next.release();

@@ -1,6 +1,7 @@
 // The table of what fails first, each row a test by its name: retries in every form, four keys on two thousand, a
 // crash, a time-out after a success, a message ten times. Always: one effect, and never "failed" for what is not known.
 #include "tests/support/engine_lab.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -87,7 +88,7 @@ void FailureFirstTest::fourKeysOnTwoThousand()
     const std::string account = m_lab->openAccount("TRY", "2000.00");
     std::vector<std::future<Reply>> running;
     for (int i = 0; i < 4; ++i)
-        running.push_back(std::async(std::launch::async, [this, &account] {
+        running.push_back(inThread([this, &account] {
             return m_lab->post(payment("1000.00", "TRY", ",\"accountId\":" + account), freshKey());
         }));
     int paid = 0, declined = 0;

@@ -1,6 +1,7 @@
 // Leases between engines: a holder that was paused, one that drains, a standby that is away, a capture that is found
 // late. Time is moved by writing the rows' times.
 #include "tests/support/engine_lab.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
@@ -10,7 +11,6 @@
 
 #include <filesystem>
 #include <fstream>
-#include <future>
 #include <memory>
 #include <thread>
 
@@ -51,7 +51,7 @@ void LeaseTest::aPausedHolderThatWakesChangesNothing()
     BankHold hold(lab);
     const std::string body = payment("10.00");
     const std::string key = freshKey();
-    auto reply = std::async(std::launch::async, [&] { return lab.post(body, key, {"Prefer: wait=30"}); });
+    auto reply = inThread([&] { return lab.post(body, key, {"Prefer: wait=30"}); });
     struct Waker { // also where the test ends early, or its client would wait for ever
         Process& process;
         ~Waker() { process.goOn(); }

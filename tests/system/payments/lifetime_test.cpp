@@ -1,6 +1,7 @@
 // Engines that end, are killed, lose their database or share it: nothing is lost and nothing is charged twice.
 #include "tests/support/engine_lab.h"
 #include "tests/support/exhaustive.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -28,9 +29,8 @@ std::vector<Sent> sendMany(const EngineLab& lab, int count, std::string_view amo
     std::vector<Sent> sent;
     for (int i = 0; i < count; ++i) {
         Sent each{.body = payment(amount), .key = freshKey(), .reply = {}};
-        each.reply = std::async(std::launch::async, [&lab, body = each.body, key = each.key] {
-            return lab.post(body, key, {"Prefer: wait=30"});
-        });
+        each.reply = inThread(
+            [&lab, body = each.body, key = each.key] { return lab.post(body, key, {"Prefer: wait=30"}); });
         sent.push_back(std::move(each));
     }
     return sent;
@@ -181,10 +181,9 @@ void LifetimeTest::twoEnginesOnOneWorkspaceChargeOnce()
                         "Idempotency-Key: " + freshKey()};
     std::vector<std::future<Reply>> running;
     for (int i = 0; i < 100; ++i)
-        running.push_back(
-            std::async(std::launch::async, [&, port = i % 2 == 0 ? m_lab->engine().port() : second->port()] {
-                return m_lab->send("POST", "/payments", headers, body, port);
-            }));
+        running.push_back(inThread([&, port = i % 2 == 0 ? m_lab->engine().port() : second->port()] {
+            return m_lab->send("POST", "/payments", headers, body, port);
+        }));
     std::set<std::string> ids;
     for (auto& each : running) {
         const Reply reply = each.get();

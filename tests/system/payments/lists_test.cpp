@@ -1,6 +1,7 @@
 // Lists and metadata over HTTP, with every payment passing through the queue.
 #include "core/base/json.h"
 #include "tests/support/clear_text.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
 #include "tests/support/version_2.h"
@@ -156,7 +157,7 @@ private Q_SLOTS:
         std::vector<std::future<void>> writers;
         writers.reserve(4);
         for (int i = 0; i < 4; ++i)
-            writers.push_back(std::async(std::launch::async, [this] {
+            writers.push_back(inThread([this] {
                 for (int n = 0; n < 15; ++n)
                     post("/payments", payment("0.10"));
             }));
@@ -185,7 +186,7 @@ private Q_SLOTS:
         const std::string parties = R"(,"fromAccountId":)" + m_lab->account() + R"(,"toAccountId":)" + wallet;
         QCOMPARE(move("/transfers", "private", texts + parties).status, 201);
         BankHold hold(*m_lab);
-        auto withdrawn = std::async(std::launch::async, [&] {
+        auto withdrawn = inThread([&] {
             return move("/withdrawals", "secret",
                         texts + R"(,"destination":{"token":"PRIVATE"},"accountId":)" + wallet);
         });

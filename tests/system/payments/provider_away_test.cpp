@@ -1,6 +1,7 @@
 // A provider that is away or silent: its breaker refuses new payments before their claim, what was accepted waits,
 // nothing fails by silence, and the other provider's payments go on.
 #include "tests/support/engine_lab.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
@@ -139,7 +140,7 @@ void ProviderAwayTest::aSilentBankDoesNotStarveTheOther()
     const std::string callsBegan = m_lab->sql("select clock_timestamp()");
     std::vector<std::future<Reply>> running;
     for (int i = 0; i < 20; ++i)
-        running.push_back(std::async(std::launch::async, [this] { return m_lab->post(payment("7.00"), freshKey()); }));
+        running.push_back(inThread([this] { return m_lab->post(payment("7.00"), freshKey()); }));
     for (auto& each : running)
         QCOMPARE(each.get().status, 201);
     QCOMPARE(m_lab->charges().size(), std::size_t(20));

@@ -1,4 +1,5 @@
 // Authorizations and checkouts through a running engine and tekil-bank.
+#include "tests/support/in_thread.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
 #include "tests/support/webhook_receiver.h"
@@ -92,8 +93,7 @@ private Q_SLOTS:
         const std::int64_t before = m_lab->bankCount("stepRequests");
         std::vector<std::future<int>> sent;
         for (const char* path : {"/capture", "/cancel", "/capture", "/cancel", "/capture", "/cancel"})
-            sent.push_back(
-                std::async(std::launch::async, [&, path] { return post(pathOf(hold) + path, "{}").status; }));
+            sent.push_back(inThread([&, path] { return post(pathOf(hold) + path, "{}").status; }));
         std::vector<int> statuses;
         for (auto& one : sent)
             statuses.push_back(one.get());

@@ -1,6 +1,7 @@
 // Stripe and iyzico against tekil-bank's dialects. tests/oracles compares the same requests with the providers' SDKs.
 #include "core/base/clock.h"
 #include "core/base/digest.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/without_recovery.h"
 #include "tests/system/providers/provider_lab.h"
 
@@ -98,7 +99,7 @@ private Q_SLOTS:
         }
         std::vector<std::future<std::string>> refunds;
         for (const char* provider : {"stripe", "iyzico", "bank"})
-            refunds.push_back(std::async(std::launch::async, [this, paid = m_lab->pay(provider, "20.00")] {
+            refunds.push_back(inThread([this, paid = m_lab->pay(provider, "20.00")] {
                 const std::string first = m_lab->refund(paid, "1.00").member("status");
                 return first + " " + m_lab->refund(paid, "2.00").member("failureCode");
             }));

@@ -1,4 +1,5 @@
 // A provider's outage stays small: a few failures open the circuit breaker, and a checkout without a page fails.
+#include "tests/support/in_thread.h"
 #include "tests/system/providers/hosted_shop.h"
 
 #include <QRegularExpression>
@@ -70,7 +71,7 @@ private Q_SLOTS:
         const BankHold silence(*m_lab);
         std::vector<std::future<Reply>> replies;
         for (const char* provider : {"refusing", "stripe"})
-            replies.push_back(std::async(std::launch::async, [this, body = checkoutBody(provider, "9.00")] {
+            replies.push_back(inThread([this, body = checkoutBody(provider, "9.00")] {
                 return m_lab->post(body, freshKey(), {"Prefer: wait=6"});
             }));
         for (auto& reply : replies)

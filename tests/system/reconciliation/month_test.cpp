@@ -4,6 +4,7 @@
 #include "core/base/clock.h"
 #include "tests/support/engine_lab.h"
 #include "tests/support/exhaustive.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -129,7 +130,7 @@ void Month::pay(int day, std::mt19937_64& random)
     }
     std::shuffle(amounts.begin(), amounts.end(), random);
     for (const char* amount : amounts)
-        m_waiting.push_back(std::async(std::launch::async, [this, body = payment(amount)] {
+        m_waiting.push_back(inThread([this, body = payment(amount)] {
             const std::string key = freshKey();
             Reply reply = lab.post(body, key, {"Prefer: wait=1"});
             for (int again = 0; again < 100 && reply.status == 503; ++again) { // refused before anything was written

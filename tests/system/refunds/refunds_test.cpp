@@ -1,6 +1,7 @@
 // A merchant's refunds over HTTP, from the request to the bank and back: the answer table, the key, and what the books
 // and the bank say afterwards.
 #include "tests/support/engine_lab.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 #include "tests/support/without_recovery.h"
 
@@ -199,8 +200,7 @@ void RefundsTest::parallelPartsNeverExceed()
     QFETCH(QStringList, amounts);
     std::vector<std::future<Reply>> waiting;
     for (const QString& amount : amounts)
-        waiting.push_back(std::async(std::launch::async,
-                                     [this, amount] { return refund(amount.toStdString() + ".00", freshKey()); }));
+        waiting.push_back(inThread([this, amount] { return refund(amount.toStdString() + ".00", freshKey()); }));
     int given = 0;
     for (std::size_t i = 0; i < waiting.size(); ++i) {
         const Reply reply = waiting[i].get();

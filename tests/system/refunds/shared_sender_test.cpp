@@ -1,5 +1,6 @@
 // Charges and refunds share one circuit breaker and one connection pool, and obey a provider that rejects the caller.
 #include "tests/support/engine_lab.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -82,7 +83,7 @@ private Q_SLOTS:
         lab.post(payment("1.00"), freshKey(), {"Prefer: respond-async"});
         QVERIFY(lab.becomes("select count(*) from tekil.provider_attempt", "2"));
         QVERIFY(hold.reaches(1));
-        auto queued = std::async(std::launch::async, [&] { return refund(lab, paid, "queued"); });
+        auto queued = inThread([&] { return refund(lab, paid, "queued"); });
         QVERIFY(lab.becomes("select count(lease_holder) from tekil.idempotency_record r join tekil.refund on refund_id "
                             "= r.operation_id",
                             "1"));

@@ -1,4 +1,5 @@
 // A database that goes away under running engines comes back by itself, and ends that were not in order are told.
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 #include "tests/system/workspace/place.h"
 
@@ -64,8 +65,7 @@ private Q_SLOTS:
         std::vector<std::future<Reply>> waiting;
         for (int i = 0; i < 20; ++i) {
             sent.emplace_back(payment("10.00"), freshKey());
-            waiting.push_back(std::async(std::launch::async,
-                                         [this, each = sent.back()] { return m_lab->post(each.first, each.second); }));
+            waiting.push_back(inThread([this, each = sent.back()] { return m_lab->post(each.first, each.second); }));
         }
         QVERIFY(m_lab->becomes("select count(*) > 0 from tekil.provider_attempt where state = 'open'", "t"));
         QVERIFY(hold.reaches(1));

@@ -5,6 +5,7 @@
 #include "core/providers/event_signature.h"
 #include "core/sandbox/bank.h"
 #include "core/sandbox/bank_books.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 
 #include <QTemporaryDir>
@@ -48,7 +49,7 @@ struct Desk {
     }
     std::future<Outcome> chargeInBackground(const std::string& operation)
     {
-        return std::async(std::launch::async, [this, operation] { return charge(operation); });
+        return test::inThread([this, operation] { return charge(operation); });
     }
     std::string release() { return member(send({"POST", "/release"}), "released"); }
     std::string held() { return member(get("/ledger/counts"), "held"); }

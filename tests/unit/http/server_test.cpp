@@ -1,6 +1,7 @@
 #include "core/base/json.h"
 #include "core/http/problem.h"
 #include "core/http/server.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/raw_http.h"
 #include "tests/support/test_main.h"
 
@@ -511,7 +512,7 @@ void ServerTest::drainFinishesWhatIsInFlight()
     RawClient busy((*server)->port());
     busy.send("GET /wait HTTP/1.1\r\nHost: h\r\n\r\n");
     auto responder = std::make_unique<Responder>(given.get_future().get());
-    auto drained = std::async(std::launch::async, [&server] { return (*server)->drain(5s); });
+    auto drained = test::inThread([&server] { return (*server)->drain(5s); });
     idle.untilClosed();
     QVERIFY(idle.wasClosed());
     QVERIFY(drained.wait_for(20ms) == std::future_status::timeout);

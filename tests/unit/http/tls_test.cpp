@@ -1,5 +1,6 @@
 // HTTPS: which versions are served, how slow and wrong peers are cut, how connections end, and how certificates change.
 #include "core/http/server.h"
+#include "tests/support/in_thread.h"
 #include "tests/support/raw_http.h"
 #include "tests/support/test_main.h"
 #include "tests/support/tls_client.h"
@@ -171,7 +172,7 @@ void TlsTest::aDrainClosesIdleConnectionsAndFinishesTheOthers()
     TlsClient busy(server->port(), TLS1_3_VERSION);
     busy.send("GET /wait HTTP/1.1\r\nHost: h\r\n\r\n");
     auto responder = std::make_unique<Responder>(given.get_future().get());
-    auto drained = std::async(std::launch::async, [&server] { return server->drain(10s); });
+    auto drained = test::inThread([&server] { return server->drain(10s); });
     QCOMPARE(idle.receive({}), std::string());
     QVERIFY(idle.sawCloseNotify());
     responder->answer({200, {}, "done"});
