@@ -230,14 +230,15 @@ get_directory_property(quick TESTS)
 list(FILTER quick INCLUDE REGEX [[^(unit|lint|docs)\.|^db\.(schema|jobs|payments|refunds|ledger|messages|audit)$|^system\.refunds$|^ui\.(widgets|inbox|ledger|first_run)$]])
 set_property(TEST ${quick} APPEND PROPERTY LABELS quick)
 
-# The order in which programs start: the longest first, and those that mostly wait beside those that compute.
+# The order in which programs start: the longest first, those that mostly wait beside those that compute, and short ones
+# that only compute at the end, so that no core is idle.
 set(cost 1000)
-foreach(name system.payments ui.walk db.reconciliation.2 system.providers system.workspace db.accounting db.books.2 system.metrics
-    db.outgoing system.server db.reconciliation.1 system.restore ui.overview system.crash db.books.1 system.amqp db.simulation
-    system.people ui.payments system.messages ui.pages.3 system.reconciliation model.payment ui.pages.2 system.cache ui.pages.1
-    db.payments system.audit db.db ui.shell system.marketplace ui.reports system.refunds ui.inbox system.bench ui.actions
-    system.weather db.people db.ledger ui.reconciliation ui.db unit.http ui.setup db.storage db.stages ui.ledger db.overview
-    db.metrics ui.first_run ui.engine)
+foreach(name system.payments system.providers ui.walk system.metrics system.workspace db.simulation ui.overview ui.pages.3
+    db.reconciliation.2 system.server system.restore db.accounting system.reconciliation ui.shell system.crash system.amqp ui.db
+    db.books.2 ui.payments system.messages db.outgoing system.people ui.actions ui.reconciliation db.db system.weather unit.http
+    db.payments ui.reports system.cache db.reconciliation.1 ui.pages.1 ui.pages.2 system.marketplace system.refunds ui.inbox
+    ui.ledger ui.setup ui.engine db.people db.ledger system.bench ui.first_run system.audit db.books.1 ui.messages db.storage
+    db.metrics db.messages db.stages model.payment ui.widgets)
   math(EXPR cost "${cost} - 1")
   if(TEST ${name})
     set_tests_properties(${name} PROPERTIES COST ${cost})
