@@ -53,7 +53,7 @@ target_compile_definitions(tekil_bench PRIVATE "TEKIL_BUILD=\"${CMAKE_BUILD_TYPE
 add_library(tekil_core INTERFACE)
 target_link_libraries(tekil_core INTERFACE tekil_engine tekil_ledger tekil_people tekil_setup tekil_audit tekil_reconciliation)
 
-tekil_optimize_less(tekil_process tekil_workspace tekil_setup tekil_people tekil_notifications tekil_fetch tekil_certify)
+tekil_optimize_less(tekil_process tekil_workspace tekil_setup tekil_people tekil_notifications tekil_fetch tekil_certify tekil_bench)
 # The linker keeps the first copy of each template function, and a program's own objects come before its libraries.
 # Naming the payment path first makes mold keep its fully optimized copies.
 if(TEKIL_QUICK_BUILD)

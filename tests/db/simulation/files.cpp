@@ -26,7 +26,7 @@ std::string decimalOf(std::int64_t minor)
 }
 
 // The provider knows an id only for what Tekil requested. Other movements have their payment's.
-std::string operationOf(const Line& line)
+std::string operationCell(const Line& line)
 {
     if (!line.item)
         return {};
@@ -42,7 +42,7 @@ std::string balanceReport(const std::vector<Line*>& lines)
         const std::string time = QTime(9, 0).addSecs(line->number).toString().toStdString();
         text += rowOf({line->id, dateOf(line->day) + " " + time, dateOf(line->availableOn), line->currency,
                        decimalOf(line->gross), decimalOf(line->fee), decimalOf(line->net()), line->category,
-                       line->reference, operationOf(*line), isConverted ? decimalOf(line->itemAmount) : "",
+                       line->reference, operationCell(*line), isConverted ? decimalOf(line->itemAmount) : "",
                        isConverted ? line->item->account->currency : ""});
     }
     return text;
@@ -53,8 +53,8 @@ std::string gatewayReport(const std::vector<Line*>& lines)
     std::string text = "type,provider_reference,operation_id,merchant_reference,amount,currency,booked_at\n";
     std::map<std::string, std::pair<int, std::int64_t>> totals;
     for (const Line* line : lines) {
-        text += rowOf({line->category, line->reference, operationOf(*line), "", decimalOf(line->gross), line->currency,
-                       dateOf(line->day) + "T09:00:00Z"});
+        text += rowOf({line->category, line->reference, operationCell(*line), "", decimalOf(line->gross),
+                       line->currency, dateOf(line->day) + "T09:00:00Z"});
         auto& [count, sum] = totals[line->currency];
         ++count;
         sum += line->gross;

@@ -6,7 +6,7 @@ namespace tekil::test::simulation {
 
 namespace {
 
-std::string moneyOf(std::int64_t amount, const Account& account)
+std::string moneyMembers(std::int64_t amount, const Account& account)
 {
     return R"("amount":")" + decimalFromMinor(amount, 2) + R"(","currency":")" + account.currency + "\"";
 }
@@ -29,7 +29,7 @@ operations::Submission paymentOf(const Account& account, const std::string& key,
 Item* World::pay(Item item)
 {
     const Account& account = *item.account;
-    std::string members = moneyOf(item.requested, account) + R"(,"invoiceId":")" + item.label + "\"";
+    std::string members = moneyMembers(item.requested, account) + R"(,"invoiceId":")" + item.label + "\"";
     members += item.kind == OperationKind::Checkout ? R"(,"checkout":{"returnUrl":"https://shop.example"})"
                                                     : R"(,"paymentMethod":{"token":"tok_1"})";
     if (account.role != Account::Role::Collection)
@@ -41,7 +41,7 @@ Item* World::pay(Item item)
 
 Item* World::refund(Item& payment, std::int64_t amount, bool omitsAmount)
 {
-    const std::string body = omitsAmount ? "{}" : "{" + moneyOf(amount, *payment.account) + "}";
+    const std::string body = omitsAmount ? "{}" : "{" + moneyMembers(amount, *payment.account) + "}";
     return followUp(
         {payment.account->merchant->id, newKey(), payment.id, must(payments::readRefundRequest(body))},
         {.kind = OperationKind::Refund, .payment = &payment, .requested = amount, .omitsAmount = omitsAmount});
@@ -58,7 +58,7 @@ Item* World::endHold(OperationKind kind, Item& payment, std::int64_t amount)
 Item* World::withdraw(Account& account, std::int64_t amount, const std::string& reference)
 {
     const auto request = must(payments::readWithdrawalRequest(
-        "{" + moneyOf(amount, account) + R"(,"destination":{"token":"ba_1"},"reference":")" + reference
+        "{" + moneyMembers(amount, account) + R"(,"destination":{"token":"ba_1"},"reference":")" + reference
         + R"(","provider":")" + gatewayName() + R"(","accountId":)" + account.id + "}"));
     return submit({.merchantId = account.merchant->id,
                    .key = newKey(),
@@ -101,7 +101,7 @@ Item* World::submit(operations::Submission submission, Item item)
 bool World::transfer(Account& from, Account& to, std::int64_t amount)
 {
     const std::string key = newKey();
-    const auto request = must(payments::readTransferRequest("{" + moneyOf(amount, from) + R"(,"reference":")" + key
+    const auto request = must(payments::readTransferRequest("{" + moneyMembers(amount, from) + R"(,"reference":")" + key
                                                             + R"(","fromAccountId":)" + from.id + R"(,"toAccountId":)"
                                                             + to.id + "}"));
     if (m_tekil.transferAll({{from.merchant->id, key, request}}).front().status != 201)
@@ -118,7 +118,7 @@ bool World::purchase(Account& wallet, Account& collection, std::int64_t amount)
 {
     const std::string key = newKey();
     const OperationPtr operation = newOperation(paymentOf(wallet, key,
-                                                          moneyOf(amount, wallet) + R"(,"invoiceId":")" + key
+                                                          moneyMembers(amount, wallet) + R"(,"invoiceId":")" + key
                                                               + R"(","provider":")" + Installation::kWalletProvider
                                                               + R"(","accountId":)" + wallet.id));
     m_tekil.accepted(operation);

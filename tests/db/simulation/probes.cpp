@@ -5,7 +5,7 @@ namespace tekil::test::simulation {
 
 namespace {
 
-bool isPaid(const Item* item)
+bool wasPaid(const Item* item)
 {
     return item && item->moved() > 0;
 }
@@ -17,7 +17,7 @@ void World::probeRefund(Item& payment)
     const Range limit = m_limits.refundable(payment);
     const Item* excess = refund(payment, limit.most + 1);
     catchUp();
-    require(!isPaid(excess), "a refund of " + payment.name + " exceeded its limit of " + limit.text());
+    require(!wasPaid(excess), "a refund of " + payment.name + " exceeded its limit of " + limit.text());
     if (limit.least == 0)
         return;
     if (limit.least == m_limits.leftOf(payment) && m_dice.percent(25))
@@ -25,7 +25,7 @@ void World::probeRefund(Item& payment)
     const Item* permitted = refund(payment,
                                    m_dice.percent(30) ? limit.least : std::min<std::int64_t>(limit.least, 1'300));
     catchUp();
-    require(isPaid(permitted), "a permitted refund of " + payment.name + " failed; its limit is " + limit.text());
+    require(wasPaid(permitted), "a permitted refund of " + payment.name + " failed; its limit is " + limit.text());
 }
 
 // A refund without an amount takes what is left at its accept.
@@ -36,7 +36,7 @@ void World::probeFullRefund(Item& payment)
         refund(payment, part);
     const Item* rest = refund(payment, left - part, true);
     catchUp();
-    require(isPaid(rest) && m_limits.leftOf(payment) == 0, "a full refund of " + payment.name + " failed");
+    require(wasPaid(rest) && m_limits.leftOf(payment) == 0, "a full refund of " + payment.name + " failed");
 }
 
 // An approved reversal may leave a debt.
@@ -58,7 +58,7 @@ void World::probeReversal(Item& payment)
                                            .wasSent = true});
     catchUp();
     runJobs();
-    require(isPaid(&reversal), "an approved reversal of " + payment.name + " failed");
+    require(wasPaid(&reversal), "an approved reversal of " + payment.name + " failed");
 }
 
 // Returns the sum that was paid.
@@ -71,7 +71,7 @@ std::int64_t World::withdrawInBatch(const std::vector<std::pair<Account*, std::i
     catchUp();
     std::int64_t paid = 0;
     for (const Item* item : made)
-        paid += isPaid(item) ? item->moved() : 0;
+        paid += wasPaid(item) ? item->moved() : 0;
     return paid;
 }
 
