@@ -1,9 +1,11 @@
 """Checks what packaging/run prints while it builds."""
+import subprocess
 import sys
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "packaging"))
+PACKAGING = Path(__file__).resolve().parents[2] / "packaging"
+sys.path.insert(0, str(PACKAGING))
 from progress import progress  # noqa: E402
 
 
@@ -25,6 +27,11 @@ class ProgressTest(unittest.TestCase):
 
     def test_errors_pass_through(self):
         self.assertEqual(shown((1, "FAILED: a.o"), (1, "a.cpp:1: error")), ["FAILED: a.o", "a.cpp:1: error"])
+
+    def test_the_script_shows_errors_on_standard_error(self):
+        ended = subprocess.run([sys.executable, "-B", PACKAGING / "progress.py", "the console"],
+                               input=b"a.cpp:1: error \xff\n", capture_output=True, check=True)
+        self.assertEqual((ended.stdout, ended.stderr[:15]), (b"", b"a.cpp:1: error "))
 
 
 if __name__ == "__main__":
