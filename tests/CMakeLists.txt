@@ -97,6 +97,10 @@ function(tekil_tests need noun)
   # See support/database_reuse.h. The programs that are left out test the schema, copy the whole server, or keep their database.
   if(need MATCHES "db|ui" AND NOT noun MATCHES "^(db|schema|storage|jobs|engine|simulation)$")
     list(APPEND environment TEKIL_TEST_REUSE=1)
+    # See support/database_plans.sql. CI runs these programs in the ASan build, on the routines as shipped.
+    if(need STREQUAL "db" AND NOT TEKIL_SANITIZE)
+      list(APPEND environment TEKIL_TEST_KEEP_PLANS=1)
+    endif()
   endif()
   if(need STREQUAL "ui")
     target_link_libraries(${name} PRIVATE tekil_test_application)

@@ -1,5 +1,5 @@
 -- Lets the sessions of a reused database plan each statement once. The routines keep their text, rights and other settings.
--- Tests of plans use NewDatabases, and system tests and TEKIL_EXHAUSTIVE never reuse a database.
+-- Only for TEKIL_TEST_KEEP_PLANS: see "The short run" in tests/README.md.
 create schema inlined_tekil;
 create schema inlined_console;
 grant usage on schema inlined_tekil, inlined_console to public;

@@ -51,8 +51,9 @@ std::string reusableTemplate()
         runSql(superuserOf("postgres"), "select pg_reload_conf()");
         runSql(superuserOf("postgres"),
                "create database " + made + " strategy file_copy template " + kTemplateDatabase);
-        for (const char* file : {"database_plans.sql", "database_reuse.sql"})
-            runSql(superuserOf(made), contentOf(sourceDirectory() + "/tests/support/" + file));
+        if (qEnvironmentVariableIsSet("TEKIL_TEST_KEEP_PLANS"))
+            runSql(superuserOf(made), contentOf(sourceDirectory() + "/tests/support/database_plans.sql"));
+        runSql(superuserOf(made), contentOf(sourceDirectory() + "/tests/support/database_reuse.sql"));
         closeSql(superuserOf(made));
         return made;
     }();
