@@ -24,8 +24,8 @@ install(DIRECTORY docs TYPE DOC)
 install(DIRECTORY packaging/clients/python/tekil DESTINATION "${CMAKE_INSTALL_DOCDIR}/packaging/clients/python"
   PATTERN __pycache__ EXCLUDE PATTERN py.typed EXCLUDE)
 install(DIRECTORY resources/help resources/settlement DESTINATION "${CMAKE_INSTALL_DOCDIR}/resources" PATTERN schema27 EXCLUDE)
-foreach(folder app/bank app/bench core/providers core/reconciliation/readers sql sql/routines/settlement/payouts
-    sql/routines/settlement/staging)
+foreach(folder app/bank app/bench core/providers core/reconciliation/readers sql sql/routines/reconciliation/payouts
+    sql/routines/reconciliation/files)
   install(FILES ${folder}/README.md DESTINATION "${CMAKE_INSTALL_DOCDIR}/${folder}")
 endforeach()
 

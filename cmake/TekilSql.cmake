@@ -16,9 +16,9 @@ function(tekil_embed_sql target kind)
   add_custom_command(
     OUTPUT "${stamp}"
     BYPRODUCTS ${made}
-    COMMAND "${Python3_EXECUTABLE}" "${CMAKE_SOURCE_DIR}/cmake/embed_sql.py" "${CMAKE_SOURCE_DIR}/sql" ${kind} "${folder}"
+    COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_SOURCE_DIR}/cmake/embed_sql.py" "${CMAKE_SOURCE_DIR}/sql" ${kind} "${folder}"
     COMMAND ${CMAKE_COMMAND} -E touch "${stamp}"
-    DEPENDS ${files} "${folder}/sql_files.txt" "${CMAKE_SOURCE_DIR}/cmake/embed_sql.py"
+    DEPENDS ${files} "${folder}/sql_files.txt" "${CMAKE_SOURCE_DIR}/cmake/embed_sql.py" "${CMAKE_SOURCE_DIR}/cmake/sql_routines.py"
     COMMENT "Embedding sql/ (${kind})"
     VERBATIM)
   add_custom_target(${target}_sql_${kind} DEPENDS "${stamp}")

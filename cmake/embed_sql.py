@@ -3,6 +3,9 @@ import hashlib
 import os
 import re
 import sys
+from pathlib import Path
+
+import sql_routines
 
 CPP_KEYWORDS = {"default", "delete", "new", "operator", "register", "switch", "union", "export"}
 
@@ -74,37 +77,13 @@ def schema(root: str) -> str:
         text = read(os.path.join(folder, file))
         digest = hashlib.sha256(text.encode()).hexdigest()
         migrations.append('{%d, "%s", "%s", %s}' % (int(match[1]), match[2], digest, sized_literal(text)))
-    routines, digest = [], hashlib.sha256()
-    for folder, _, files in sorted(os.walk(os.path.join(root, "routines"))):
-        for file in sorted(f for f in files if f.endswith(".sql")):
-            path = os.path.join(folder, file)
-            name = os.path.relpath(path, os.path.join(root, "routines")).removesuffix(".sql")
-            text = read(path)
-            digest.update(name.encode() + b"\0" + text.encode() + b"\0")
-            routines.append((name, text))
-    # A routine names what it needs in a first line "-- needs: a/b c/d", so that the order of files is no accident; what
-    # needs "*" comes after all the others.
-    needs = {n: re.findall(r"\S+", m[1]) if (m := re.search(r"^-- needs: (.*)$", t, re.M)) else [] for n, t in routines}
-    text_of, done, order = dict(routines), set(), []
-
-    def place(name: str, way: tuple) -> None:
-        if name in done:
-            return
-        if name in way:
-            raise SystemExit("sql/routines: a circle of needs: " + " -> ".join(way + (name,)))
-        if name not in text_of:
-            raise SystemExit("sql/routines: %s needs %s, which does not exist" % (way[-1], name))
-        for other in (n for n in needs[name] if n != "*"):
-            place(other, way + (name,))
-        done.add(name)
-        order.append(name)
-
-    for name, _ in sorted(routines, key=lambda each: needs[each[0]] == ["*"]):
-        place(name, ())
+    routines, digest = sql_routines.keyed_texts(Path(root, "routines")), hashlib.sha256()
+    for name, text in routines:
+        digest.update(name.encode() + b"\0" + text.encode() + b"\0")
     out.append("inline constexpr std::array<Migration, %d> kMigrations{{" % len(migrations))
     out.append(",\n".join(migrations) + "}};")
-    out.append("inline constexpr std::array<Routine, %d> kRoutines{{" % len(order))
-    out.append(",\n".join('{"%s", %s}' % (n, sized_literal(text_of[n])) for n in order) + "}};")
+    out.append("inline constexpr std::array<Routine, %d> kRoutines{{" % len(routines))
+    out.append(",\n".join('{"%s", %s}' % (name, sized_literal(text)) for name, text in routines) + "}};")
     out.append('inline constexpr std::string_view kRoutinesDigest = "%s";' % digest.hexdigest())
     roles = os.path.join(root, "bootstrap", "roles.sql")
     out.append("inline constexpr std::string_view kBootstrapRoles = %s;" % literal(read(roles) if os.path.exists(roles) else ""))

@@ -19,7 +19,7 @@ struct Migration {
     std::string_view text;
 };
 
-// One file of sql/routines, in an order in which each finds what it needs.
+// One object of sql/routines, such as tekil.post, with its grants and triggers. See cmake/sql_routines.py.
 struct Routine {
     std::string_view name;
     std::string_view text;

@@ -57,7 +57,7 @@ Result<void> checkInterfaceKept(Transaction& transaction, const Interface& befor
 bool runsAlways(const sql::Routine& routine)
 {
     const auto has = [&routine](std::string_view text) { return routine.text.find(text) != std::string_view::npos; };
-    return routine.name.starts_with("console/") || routine.text.starts_with("-- needs: *")
+    return routine.name.starts_with("console.") || routine.name == "base/privileges"
            || ((has(" view tekil.") || has("atomic\n")) && (has("* from") || has(".*") || has(" console.")));
 }
 
@@ -77,7 +77,7 @@ Result<void> runRoutines(Transaction& transaction, const Schema& schema, const C
         if (known != built.end() && known->second == checksums.back() && !runsAlways(routine))
             continue;
         if (const auto done = transaction.exec(withRolePrefix(routine.text, *prefix)); !done)
-            return Error{done.error().code, "sql/routines/" + names.back() + ".sql: " + done.error().detail,
+            return Error{done.error().code, "routine " + names.back() + ": " + done.error().detail,
                          done.error().sqlState};
     }
     auto recorded = transaction.run(sql::db::digestInsert, Params().add(schema.routinesDigest));

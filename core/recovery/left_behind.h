@@ -30,7 +30,7 @@ struct AfterRestore {
     std::int64_t processing = 0; // to be asked about before anything is sent
     std::int64_t unknown = 0;
 };
-// Makes a restored database safe to go on with; see sql/routines/recovery/after_restore.sql.
+// Makes a restored database safe to go on with; see sql/routines/payments/restore.sql.
 Result<AfterRestore> treatAfterRestore(db::Connection& owner);
 
 } // namespace tekil::recovery

@@ -8,7 +8,7 @@ namespace tekil::setup {
 
 struct Change {
     std::string kind, name;
-    std::string fields; // JSON, such as {"change":"disable"}; sql/routines/setup/setup_rule.sql lists them
+    std::string fields; // JSON, such as {"change":"disable"}; sql/routines/admin/setup/changes.sql lists them
     std::string secret = {}; // bytes
     std::optional<std::int64_t> amount = {};
 };
@@ -23,7 +23,7 @@ struct Outcome {
 // Validates, applies and audits the change in one transaction.
 Result<Outcome> apply(db::Connection& owner, const Change& change, std::string_view by);
 
-// The guided setup of a local workspace. Takes and returns the JSON of sql/routines/setup/first_setup.sql.
+// The guided setup of a local workspace. Takes and returns the JSON of sql/routines/admin/setup/changes.sql.
 Result<std::string> firstSetup(db::Connection& owner, const std::string& changes, bool onlyCheck, std::string_view by);
 
 struct LocalState {

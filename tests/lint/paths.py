@@ -27,9 +27,9 @@ def passages(path: str, text: str) -> list:
 
 problems = []
 documents = [name for name in ("README.md", "ARCHITECTURE.md", "CHANGELOG.md") if exists(name)]
-# The selftest names what does not exist, on purpose.
+# The selftest names what does not exist, on purpose. A landed migration cannot follow a file that moves.
 checked = [name for name in files(".md", ".cpp", ".h", ".sql", ".py", "CMakeLists.txt", ".cmake")
-           if not name.endswith("selftest.py")]
+           if not name.endswith("selftest.py") and not name.startswith("sql/migrations/")]
 for name in documents + checked:
     content = read(name)
     for start, passage in passages(name, content):

@@ -71,8 +71,8 @@ def first_line(_path: str, text: str):
 
 def second_writer(path: str, text: str):
     """Only tekil.post moves money. Maintenance keeps the same money in other rows."""
-    maintenance = ("ledger/fold_account", "ledger/gather_account", "ledger/set_posting_mode", "compact/expand_payments")
-    if path.startswith(tuple("sql/routines/" + name for name in ("posting/", *maintenance))):
+    writers = ("ledger/post", "ledger/post_fast_path", "ledger/shards", "ledger/posting_modes", "payments/compact")
+    if path in ("sql/routines/%s.sql" % name for name in writers):
         return
     tables = "ledger_entry|ledger_transaction|account_shard|unfolded_credit|reservation_leg"
     columns = "available_minor|reserved_minor|amount_minor|ended_at"

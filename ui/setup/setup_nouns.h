@@ -20,7 +20,7 @@ struct SetupEntry {
 };
 
 struct SetupAction {
-    enum class Mode : std::uint8_t { Immediate, Approval }; // as in sql/routines/setup/setup_rule.sql
+    enum class Mode : std::uint8_t { Immediate, Approval }; // as in sql/routines/admin/setup/changes.sql
 
     QString id, kind, change;
     Mode mode;

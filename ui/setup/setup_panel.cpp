@@ -12,7 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr int kListedAccounts = 100; // of a merchant; sql/routines/setup/setup_entry.sql returns one more
+constexpr int kListedAccounts = 100; // of a merchant; sql/routines/admin/setup/entries.sql returns one more
 
 ListQuery listOf(const QString& noun)
 {

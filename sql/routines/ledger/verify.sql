@@ -1,41 +1,82 @@
--- needs: ledger/verify_balances ledger/verify_zero_sums ledger/verify_reservations ledger/verify_single_effect ledger/verify_transitions ledger/verify_counters cases/verify_cases refunds/verify_refunds ledger/verify_posting_modes actions/verify_actions audit/verify_audit settlement/verify_settlement people/verify_operators evidence/verify_evidence bookings/verify_bookings clearing/verify_token_payments clearing/report/verify_clearing disputes/verify_disputes debts/verify_debts suspense/verify_suspense days/verify_closed_days settlement/void/verify_voids transfers/verify_transfers withdrawals/verify_withdrawals
--- Every check of the books, one row a problem; a check that holds gives one row without a subject.
-create or replace function tekil.verify() returns table (check_name text, subject text, problem text)
+-- Recomputes the ledger from its entries. A check that holds returns no row.
+
+-- Every account's available + reserved is what its entries say. A row names what does not hold.
+create or replace function tekil.verify_balances() returns table (subject text, problem text)
     language sql stable
     set search_path = pg_catalog
 as $$
-    select c.name, v.subject, v.problem
-      from (values (1, 'balances'), (2, 'zero sums'), (3, 'reservations'), (4, 'single effect'), (5, 'transitions'),
-                   (6, 'counters'), (7, 'cases'), (8, 'refunds'),
-                   (9, 'posting modes'), (10, 'actions'), (11, 'audit'), (12, 'settlement'),
-                   (13, 'operators'), (14, 'evidence'), (15, 'bookings'), (16, 'token payments'),
-                   (17, 'disputes'), (18, 'debts'), (19, 'suspense'), (20, 'clearing'), (21, 'closed days'),
-                   (22, 'voids'), (23, 'transfers'), (24, 'withdrawals')) c (n, name)
-      left join (select 1 as n, * from tekil.verify_balances()
-                 union all select 2, * from tekil.verify_zero_sums()
-                 union all select 3, * from tekil.verify_reservations()
-                 union all select 4, * from tekil.verify_single_effect()
-                 union all select 5, * from tekil.verify_transitions()
-                  union all select 6, * from tekil.verify_counters()
-                  union all select 7, * from tekil.verify_cases()
-                  union all select 8, * from tekil.verify_refunds()
-                  union all select 9, * from tekil.verify_posting_modes()
-                  union all select 10, * from tekil.verify_actions()
-                  union all select 11, * from tekil.verify_audit()
-                  union all select 12, * from tekil.verify_settlement()
-                  union all select 13, * from tekil.verify_operators()
-                  union all select 14, * from tekil.verify_evidence()
-                  union all select 15, * from tekil.verify_bookings()
-                  union all select 16, * from tekil.verify_token_payments()
-                  union all select 17, * from tekil.verify_disputes()
-                  union all select 18, * from tekil.verify_debts()
-                  union all select 19, * from tekil.verify_suspense()
-                  union all select 20, * from tekil.verify_clearing()
-                  union all select 21, * from tekil.verify_closed_days()
-                  union all select 22, * from tekil.verify_voids()
-                  union all select 23, * from tekil.verify_transfers()
-                  union all select 24, * from tekil.verify_withdrawals()) v on v.n = c.n
-     order by c.n, v.subject
+    select 'account ' || a.account_id,
+           'balance ' || a.available_minor + a.reserved_minor || ', entries say ' || coalesce(e.posted, 0)
+      from tekil.account_balance a
+      left join (select x.account_id, sum(x.amount_minor) as posted from tekil.ledger_entry x group by x.account_id) e
+        on e.account_id = a.account_id
+     where a.available_minor::numeric + a.reserved_minor
+        <> case a.normal_side when 'credit' then coalesce(e.posted, 0) else -coalesce(e.posted, 0) end
 $$;
-revoke all on function tekil.verify() from public;
-grant execute on function tekil.verify() to tekil_engine;
+grant execute on function tekil.verify_balances() to tekil_engine;
+
+-- Every ledger transaction has entries, and they sum to zero in each currency. A row names what does not hold.
+create or replace function tekil.verify_zero_sums() returns table (subject text, problem text)
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select 'transaction ' || e.transaction_id, 'sums to ' || sum(e.amount_minor) || ' ' || e.currency
+      from tekil.ledger_entry e group by e.transaction_id, e.currency having sum(e.amount_minor) <> 0
+    union all
+    select 'transaction ' || t.transaction_id, 'has no entries'
+      from tekil.ledger_transaction t
+     where not exists (select from tekil.ledger_entry e where e.transaction_id = t.transaction_id)
+$$;
+grant execute on function tekil.verify_zero_sums() to tekil_engine;
+
+-- Every account's reserved sum is that of its active reservations, and each goes with its payment's state. A row names what does not hold.
+create or replace function tekil.verify_reservations() returns table (subject text, problem text)
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select 'account ' || a.account_id, 'reserved ' || a.reserved_minor || ', active reservations say ' || coalesce(r.held, 0)
+      from tekil.account_balance a
+      left join (select x.account_id, sum(x.amount_minor) as held from tekil.balance_reservation x
+                  where x.status = 'Active' group by x.account_id) r on r.account_id = a.account_id
+     where a.reserved_minor <> coalesce(r.held, 0)
+    union all
+    select 'payment ' || p.operation_id, p.status || ' with reservation ' || coalesce(r.status, 'missing')
+      from tekil.payment p left join tekil.balance_reservation r on r.operation_id = p.operation_id
+     where coalesce(r.status, 'none') <> all (case when p.source <> 'account' then array['none'] when p.status = 'Completed' then array['Finalized']
+                when p.status = 'Failed' then array['Released', 'none'] else array['Active'] end)
+        or r.amount_minor <> p.amount_minor or r.account_id <> p.account_id
+    union all
+    select 'reservation ' || r.operation_id, 'is active, and missing from tekil.active_reservation'
+      from tekil.balance_reservation r
+     where r.status = 'Active' and not r.is_indexed
+       and not exists (select from tekil.idempotency_record k where k.operation_id = r.operation_id and k.status = 'Processing')
+    union all
+    select 'case ' || case_id, 'should hold ' || coalesce(h.wanted_minor, 0) || ' of account ' || account_id || ', and holds ' || coalesce(r.minor, 0)
+      from tekil.case_hold h
+      full join (select k.case_id, x.account_id, sum(x.amount_minor) as minor from tekil.case_reservation k
+                   join tekil.stored_reservation x on x.operation_id = k.reservation_id where x.status = 'Active' group by 1, 2) r using (case_id, account_id)
+     where h.held_minor is distinct from coalesce(r.minor, 0)
+        or (select c.state from tekil.reconciliation_case c where c.case_id = h.case_id) <> 'open'
+        or h.held_minor < h.wanted_minor and (select b.available_minor from tekil.account_balance b where b.account_id = h.account_id) > 0
+    union all
+    select 'reservation ' || r.operation_id, 'is held for no ' || r.holder
+      from tekil.balance_reservation r
+     where case r.holder when 'payment' then not exists (select from tekil.payment p where p.operation_id = r.operation_id)
+                         when 'case' then not exists (select from tekil.case_reservation k where k.reservation_id = r.operation_id)
+                         when 'withdrawal' then not exists (select from tekil.withdrawal w where w.withdrawal_id = r.operation_id)
+                         else not exists (select from tekil.refund f where f.refund_id = r.operation_id) end
+$$;
+grant execute on function tekil.verify_reservations() to tekil_engine;
+
+-- For each currency what stands on accounts that are credited normally and on those that are debited normally: equal
+-- sums, or the books do not balance.
+create or replace function tekil.trial_balance() returns table (currency text, credit numeric, debit numeric)
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select a.currency,
+           coalesce(sum(a.available_minor::numeric + a.reserved_minor) filter (where a.normal_side = 'credit'), 0),
+           coalesce(sum(a.available_minor::numeric + a.reserved_minor) filter (where a.normal_side = 'debit'), 0)
+      from tekil.account_balance a group by a.currency
+$$;
+grant execute on function tekil.trial_balance() to tekil_engine;

@@ -240,9 +240,9 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("name");
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QByteArray>("lost");
-        QTest::newRow("removed") << QByteArray("console/later") << QByteArray("select") << QByteArray("console.b()");
+        QTest::newRow("removed") << QByteArray("console.later") << QByteArray("select") << QByteArray("console.b()");
         QTest::newRow("another result") << QByteArray(
-            "console/later") << QByteArray("create function console.b() returns text language sql as 'select null'")
+            "console.later") << QByteArray("create function console.b() returns text language sql as 'select null'")
                                         << QByteArray("console.b() returns integer");
         QTest::newRow("ambiguous")
             << QByteArray("later/a")
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QFETCH(const QByteArray, lost);
         LaterRelease next;
         next.routine("later/a", "create or replace function tekil.a(n int) returns int language sql as 'select 1'");
-        next.routine("console/later", "create function console.b() returns int language sql as 'select 1'");
+        next.routine("console.later", "create function console.b() returns int language sql as 'select 1'");
         QCOMPARE(errorOf(upgradeTo(next.migration("select"))), ""s);
         const Connection engine = startEngine();
         const auto refused = upgradeTo(next.routine(name.constData(), text.constData()));

@@ -38,8 +38,8 @@ struct NextRelease {
         migrations.push_back({last + 1, "upgrade_mark", "column", kColumn});
         migrations.push_back({last + 2, "upgrade_mark_index", "index", kIndex});
         migrations.push_back({last + 3, "upgrade_mark_backfill", "backfill", kBackfill});
-        addMark(routines, "compact/complete_charges", completeCharges);
-        addMark(routines, "payments/end_charges", endCharges);
+        addMark(routines, "tekil.complete_charges", completeCharges);
+        addMark(routines, "tekil.end_charges", endCharges);
     }
 
     std::vector<sql::Migration> migrations{sql::kMigrations.begin(), sql::kMigrations.end()};

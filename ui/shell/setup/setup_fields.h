@@ -1,4 +1,4 @@
-// The fields of setup forms: their types, labels and values as text. The IDs are those of sql/routines/setup.
+// The fields of setup forms: their types, labels and values as text. The IDs are those of sql/routines/admin/setup.
 #pragma once
 
 #include <QJsonObject>

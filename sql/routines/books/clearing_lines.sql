@@ -1,0 +1,383 @@
+-- What each line of a report posts. A line is posted again as a difference when its payment or its owner changes.
+
+-- Posts the next batch of a locked file's lines. A statement's entries are posted with their payouts and withdrawals.
+create or replace function tekil.clear_file(file tekil.settlement_file, most int, posted_by text) returns void
+    language plpgsql
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set jit = off
+as $$
+declare
+    lines bigint[] := '{}';
+    legs tekil.settlement_leg[];
+begin
+    if file.kind = 'statement' then
+        insert into tekil.clearing_change select d.withdrawal_id from tekil.deposit d where d.file_id = file.file_id and d.withdrawal_id is not null;
+    elsif tekil.uses_clearing(file.provider_id) or file.kind = 'settlement' or file.sums @? '$.*.fee ? (@.double() != 0)'
+          or exists (select from tekil.payout p where p.file_id = file.file_id) then
+        lines := array(select l.line_id from tekil.settlement_line l
+                        where l.file_id = file.file_id and l.line_id > file.cleared_line order by l.line_id limit most);
+        if file.has_account_payments is not true and (select v.kind = 'generic' from tekil.provider v where v.provider_id = file.provider_id) then
+            file.has_account_payments := exists (
+                select from tekil.settlement_line l
+                 where l.line_id = any (lines) and (select p.source from tekil.payment p where p.operation_id = l.payment_id) = 'account');
+        end if;
+        legs := tekil.line_legs(file, lines, lines[most] is null);
+        -- A payout may have arrived before the report of its lines.
+        update tekil.clearing_payout c set is_due = true
+          from tekil.payout p
+         where p.payout_id = c.payout_id and p.provider_id = file.provider_id and not c.is_due
+           and (p.file_id = file.file_id or p.names[1] in (select x.reference from tekil.clearing_line x where x.line_id = any (lines)));
+        perform tekil.queue_merchant_payouts(file.provider_id, file.file_id) where lines[most] is null;
+        perform tekil.post_settlement(file.provider_id, legs, posted_by);
+    else
+        file.has_account_payments := exists (select from tekil.settlement_line l where l.file_id = file.file_id and l.payment_id is not null);
+    end if;
+    update tekil.settlement_file f set cleared_line = lines[most], has_account_payments = file.has_account_payments is true
+     where f.file_id = file.file_id;
+end
+$$;
+
+-- Records these lines of a report, and returns what the caller must post for them. Safe to repeat. is_last adds the file's repeated lines.
+create or replace function tekil.line_legs(file tekil.settlement_file, lines bigint[], is_last boolean) returns tekil.settlement_leg[]
+    language plpgsql
+    set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
+as $$
+declare
+    owners constant tekil.line_owners := tekil.owners_of_lines(file.provider_id, lines);
+    legs tekil.settlement_leg[];
+    followed tekil.settlement_leg[];
+begin
+    if tekil.uses_clearing(file.provider_id) then
+        legs := tekil.note_lines(file, lines, owners);
+        if exists (select from tekil.clearing_line c where c.line_id = any (lines) and c.claimed_minor is null) then
+            legs := legs || tekil.claim_amounts(lines, owners);
+        end if;
+        if is_last and file.known_count > 0 then
+            legs := legs || tekil.late_fees(file.file_id, owners);
+        end if;
+        perform tekil.note_unsettled(file, lines, owners);
+    end if;
+    followed := tekil.follow_lines(file, lines, owners);
+    insert into tekil.clearing_change
+    select l.id from unnest(followed) g,
+           lateral (select coalesce(x.payment_id, x.withdrawal_id) from tekil.settlement_line x where x.line_id = g.line_id offset 0) l (id)
+     where g.part not like '%fee' and l.id is not null;
+    perform tekil.queue_foreign_shares(file.provider_id, min(l.foreign_from)) from unnest(legs || followed) l;
+    return legs || followed;
+end
+$$;
+
+-- Notes which of these lines of one file pass through clearing, and returns their fees, once per line. Lines of payments from accounts
+-- do not. A line without an operation does, unless the file's first thousand payments are all from accounts.
+create or replace function tekil.note_lines(file tekil.settlement_file, line_ids bigint[], owners tekil.line_owners) returns tekil.settlement_leg[]
+    language plpgsql
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set enable_seqscan = off
+    set jit = off
+as $$
+declare
+    fees tekil.settlement_leg[];
+begin
+    with lines as materialized (
+        select l.line_id, l.payment_id, coalesce(l.fee_currency, m.currency) as fee_currency, m.currency,
+               l.other_refs ->> 'payout' as reference, t.is_repeated, l.kind, l.amount_minor, p.currency as paid_currency,
+               case l.currency when m.currency then l.amount_minor else coalesce(l.settled_minor, m.net_minor + coalesce(l.fee_minor, 0)) end as gross_minor,
+               coalesce(p.merchant_id, (select x.merchant_id from tekil.withdrawal x where x.withdrawal_id = l.withdrawal_id)) as merchant_id,
+               tekil.line_day(l.event_at, coalesce(l.booking_date, l.value_date), owners.file_zone, owners.ledger_zone) as day, l.value_date,
+               coalesce(l.settled_minor, l.amount_minor) - coalesce(l.fee_minor, 0) - coalesce((l.other_refs ->> 'reserveMinor')::bigint, 0)
+                   - m.net_minor as excess_minor,
+               coalesce(l.net_remainder, 0) - coalesce(case when l.payment_id is not null then l.other_refs ->> 'itemRemainder' end::int, 0) as remainder,
+               -- A payment's only line needs nothing of tekil.claim_amounts.
+               p.is_only and l.kind = 'sale' and l.currency = m.currency and l.settled_minor is null and l.other_refs -> 'reserveMinor' is null as is_plain,
+               case when l.kind = 'payout' then 0 else m.net_minor end as net_minor,
+               case when t.has_fee then 0
+                    -- Its dispute posts the fee, which an event may have reported first.
+                    when l.kind in ('chargeback', 'chargeback_reversal') and l.payment_id is not null and l.amount_minor <> 0
+                         and not t.is_repeated then 0
+                    when l.kind in ('fee', 'tax') then -m.net_minor else coalesce(l.fee_minor, 0) end as fee_minor
+          from unnest(line_ids) i (line_id)
+         cross join lateral (select x from tekil.settlement_line x where x.line_id = i.line_id offset 0) w (whole)
+         cross join lateral (select (w.whole).*) l
+          left join lateral (select x.merchant_id, x.source, x.currency,
+                                    not exists (select from tekil.settlement_line o where o.payment_id = l.payment_id and o.line_id <> l.line_id offset 0) as is_only
+                               from tekil.payment x where x.operation_id = l.payment_id offset 0) p on true
+         cross join lateral (select coalesce(l.net_currency, l.settled_currency, l.currency, l.fee_currency) as currency,
+                    coalesce(l.net_minor, coalesce(l.settled_minor, l.amount_minor, 0) - coalesce(l.fee_minor, 0)) as net_minor) m
+         -- Another report may list the same movement, with or without its fee.
+         cross join lateral (
+             select count(*) > 0 as is_repeated, bool_or(o.fee_minor is not null) as has_fee
+               from tekil.told_elsewhere(w.whole) e (file_id)
+               left join lateral (
+                   select x.* from tekil.settlement_line x where x.payment_id = l.payment_id
+                   union all
+                   select x.* from tekil.settlement_line x
+                    where l.payment_id is null and x.payment_id is null and x.provider_id = l.provider_id and x.currency = l.currency
+                      and x.amount_minor = l.amount_minor and x.provider_ref = l.provider_ref
+                      and x.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')) o on o.file_id = e.file_id
+                     and (o.kind, o.amount_minor) = (l.kind, l.amount_minor)
+                     and (o.line_id < l.line_id or exists (select from tekil.clearing_line c where c.line_id = o.line_id and c.fee_minor <> 0))
+              where coalesce(not p.is_only, l.provider_ref is not null)) t
+         where l.is_booked and m.currency is not null
+           and case when l.withdrawal_id is not null or l.kind in ('withdrawal', 'withdrawal_return') or l.line_id = any (owners.other_lines) then true
+                    when l.payment_id is not null then p.source <> 'account'
+                    when file.has_account_payments then (
+                        select bool_or((select y.source <> 'account' from tekil.payment y where y.operation_id = n.payment_id))
+                          from (select x.payment_id from tekil.settlement_line x where x.file_id = file.file_id and x.payment_id is not null limit 1000) n)
+                    else true end),
+    noted as (
+        insert into tekil.clearing_line (line_id, provider_id, file_id, fee_minor, net_minor, currency, reference, fraction, claimed_minor, adjusted_minor)
+        select l.line_id, file.provider_id, file.file_id, l.fee_minor,
+               -- The first report counted the gross amount for the payout, unless only this one names the payout.
+               case when l.is_repeated and exists (
+                             select from tekil.settlement_line o join tekil.clearing_line c on c.line_id = o.line_id
+                              where o.payment_id = l.payment_id and o.file_id <> file.file_id and c.reference = l.reference)
+                    then -l.fee_minor else l.net_minor end, l.currency, l.reference,
+               case when abs(l.excess_minor) <= 2 then nullif(l.excess_minor * 100000000 - l.remainder, 0) end,
+               case when l.is_plain then l.amount_minor end, case when l.is_plain then 0 end
+          from lines l order by l.line_id
+        on conflict do nothing
+        returning line_id),
+    sales as (
+        insert into tekil.provider_share as s (provider_id, currency, merchant_id, paid_currency, sales_minor, paid_minor)
+        select file.provider_id, l.currency, l.merchant_id, case when owners.payout_merchant is null then l.paid_currency else l.currency end,
+               sum(l.gross_minor), sum(case when owners.payout_merchant is null then l.amount_minor else l.gross_minor end)
+          from lines l join noted n using (line_id)
+         where l.kind = 'sale' and l.payment_id is not null and l.amount_minor > 0 and not l.is_repeated group by 2, 3, 4 order by 2, 3, 4
+        on conflict (provider_id, currency, merchant_id, paid_currency) do update
+           set sales_minor = s.sales_minor + excluded.sales_minor, paid_minor = s.paid_minor + excluded.paid_minor)
+    select array_agg(tekil.leg(f.part, f.debit, f.credit, f.amount_minor, f.currency, l.day, o.merchant_id, l.payment_id, l.line_id, reference => l.reference,
+               foreign_from => case when o.is_other and owners.payout_merchant is not null then coalesce(l.value_date, l.day) end,
+               id => tekil.clearing_id(f.part, l.line_id::text))) into fees
+      from lines l join noted n using (line_id)
+     cross join lateral (
+         select l.line_id = any (owners.other_lines) as is_other,
+                case when owners.merchant_pays_fees and l.line_id <> all (owners.other_lines) then coalesce(l.merchant_id, owners.fee_merchant) end
+                    as merchant_id,
+                -- A merchant who keeps the payment's currency pays the fee in it, at the line's rate.
+                owners.payout_merchant is null and l.paid_currency <> l.fee_currency is true as is_converted) o
+     cross join lateral (values
+         ('fee', case when o.is_other then 'other_traffic' when o.merchant_id is null or o.is_converted then 'fees' else 'collection' end, 'clearing',
+          l.fee_minor, l.fee_currency),
+         ('converted_fee', 'collection', 'fees', case when o.is_converted and o.merchant_id is not null
+              then round(l.fee_minor::numeric * l.amount_minor / nullif(l.gross_minor, 0))::bigint end,
+          l.paid_currency)) f (part, debit, credit, amount_minor, currency)
+     where f.amount_minor <> 0;
+    return fees;
+end
+$$;
+
+-- Completes rows of tekil.clearing_line. A line of a payment or a withdrawal claims its amount, unless another report has. Returns, once
+-- per line, what changes the payout without any payment: adjustments, reserves, conversions, top-ups and loans.
+create or replace function tekil.claim_amounts(line_ids bigint[], owners tekil.line_owners) returns tekil.settlement_leg[]
+    language plpgsql
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set enable_seqscan = off
+    set jit = off
+as $$
+declare
+    legs tekil.settlement_leg[];
+begin
+    with amounts as materialized (
+        select c.line_id,
+               case when l.withdrawal_id is not null then (
+                        select case when exists (select from tekil.withdrawal_line o join tekil.clearing_line x using (line_id)
+                                                  where o.withdrawal_id = w.withdrawal_id and o.file_id <> w.file_id and x.claimed_minor <> 0
+                                                    and (o.is_return, o.amount_minor, o.provider_ref)
+                                                        is not distinct from (w.is_return, w.amount_minor, w.provider_ref)) then 0
+                                    when w.is_return then abs(g.gross_minor) else -abs(g.gross_minor) end
+                          from tekil.withdrawal_line w where w.line_id = l.line_id)
+                    when l.kind in ('fee', 'tax', 'payout', 'adjustment', 'reserve', 'conversion', 'entry') then 0
+                    when exists (select from tekil.told_elsewhere(l) e (file_id)
+                                  where e.file_id < l.file_id or l.payment_id is null
+                                     or exists (select from tekil.settlement_line o join tekil.clearing_line x using (line_id)
+                                                 where o.payment_id = l.payment_id and o.file_id = e.file_id and o.kind = l.kind
+                                                   and x.claimed_minor <> 0))
+                         or l.kind = 'sale' and (select m.line_id from tekil.settlement_match m where m.line_id = l.line_id) is null
+                            and tekil.is_told_in_parts(l) then 0
+                    -- A dispute's fee that was not posted with the line is posted with the dispute.
+                    else g.gross_minor - case when l.kind like 'chargeback%' then coalesce(l.fee_minor, 0) - c.fee_minor else 0 end
+                         + case when tekil.item_remainder(l.other_refs) <> 0 and l.currency = c.currency then tekil.item_carry(l) else 0 end
+                    end as claimed_minor,
+               case when c.adjusted_minor <> 0 then 0
+                    when l.kind in ('adjustment', 'reserve', 'conversion') and l.provider_type is distinct from 'payout_reversal' then -g.gross_minor
+                    when r.reserve_minor = 0 then 0
+                    when exists (select from tekil.told_elsewhere(l) e (file_id)
+                                  where l.payment_id is null
+                                     or exists (select from tekil.settlement_line o join tekil.clearing_line x using (line_id)
+                                                 where o.payment_id = l.payment_id and o.file_id = e.file_id and x.adjusted_minor <> 0)) then 0
+                    else r.reserve_minor end as new_minor
+          from unnest(line_ids) i (line_id)
+         cross join lateral (select * from tekil.clearing_line x where x.line_id = i.line_id and x.claimed_minor is null offset 0) c
+          join tekil.settlement_line l on l.line_id = c.line_id
+         cross join lateral (select coalesce((l.other_refs ->> 'reserveMinor')::bigint, 0) as reserve_minor) r
+         cross join lateral (select case when coalesce(l.settled_currency, l.currency) = c.currency then coalesce(l.settled_minor, l.amount_minor)
+                                         else coalesce(l.net_minor, 0) + coalesce(l.fee_minor, 0) + r.reserve_minor end as gross_minor) g),
+    noted as (
+        update tekil.clearing_line c set claimed_minor = a.claimed_minor, adjusted_minor = coalesce(c.adjusted_minor, 0) + a.new_minor
+          from amounts a where c.line_id = a.line_id
+        returning c.line_id, a.new_minor, c.currency as cleared_currency, c.reference),
+    adjusted as (
+        select l.*, n.new_minor, n.cleared_currency, n.reference,
+               tekil.line_day(l.event_at, coalesce(l.booking_date, l.value_date), owners.file_zone, owners.ledger_zone) as day,
+               case when l.kind not in ('adjustment', 'conversion') then 'reserve'
+                    when l.provider_type ~* '^(top.?up|inbound_transfer)' then case when owners.payout_merchant is null then 'bank' else 'merchant_bank' end
+                    when l.provider_type ~* '^(financing|capital|loan|advance|anticipation)' then 'loans'
+                    when owners.is_shared and l.kind = 'adjustment' and l.payment_id is null then 'other_traffic'
+                    when owners.payout_merchant is not null then 'collection'
+                    when l.kind = 'conversion' then 'exchange' else 'adjustments' end as purpose
+          from noted n cross join lateral (select * from tekil.settlement_line x where x.line_id = n.line_id offset 0) l where n.new_minor <> 0),
+    withheld as (
+        insert into tekil.withheld_line select a.line_id, (a.other_refs ->> 'reserveUntil')::date from adjusted a where a.other_refs ? 'reserveUntil')
+    select array_agg(tekil.leg('adjustment', a.purpose, 'clearing', a.new_minor, a.cleared_currency, a.day,
+               case a.purpose when 'collection' then owners.payout_merchant
+                              when 'reserve' then (select p.merchant_id from tekil.payment p where p.operation_id = a.payment_id) end,
+               a.payment_id, a.line_id, reference => a.reference, id => tekil.clearing_id('adjustment', a.line_id::text),
+               foreign_from => case when owners.payout_merchant is not null and a.purpose not in ('collection', 'reserve')
+                                    then coalesce(a.value_date, a.day) end))
+      into legs from adjusted a;
+    return legs;
+end
+$$;
+
+-- The postings that depend on whose a line is, less what is posted. A manual match, or its undoing, moves them to the new owner.
+create or replace function tekil.follow_lines(file tekil.settlement_file, line_ids bigint[], owners tekil.line_owners) returns tekil.settlement_leg[]
+    language plpgsql stable
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set enable_seqscan = off
+    set jit = off
+as $$
+declare
+    posted constant tekil.settlement_leg[] := array(
+        select p.leg from tekil.posted_leg p
+         where p.line_id = any (line_ids) and p.part in ('other_traffic', 'conversion', 'account_line', 'account_fee', 'returned_fee', 'moved_fee'));
+    -- Switching other traffic off leaves earlier lines where they are.
+    others constant bigint[] := case when owners.is_shared then owners.other_lines else owners.other_lines || array(
+        select p.line_id from unnest(posted) p where p.part = 'other_traffic' group by p.line_id having sum(p.amount_minor) <> 0) end;
+begin
+    return tekil.missing_legs(array(
+        select tekil.leg(w.part, w.debit, w.credit, w.amount_minor, w.currency, o.day, w.merchant_id, l.payment_id, l.line_id,
+                   reference => l.other_refs ->> 'payout',
+                   foreign_from => case when w.debit = 'other_traffic' and owners.payout_merchant is not null then coalesce(l.value_date, o.day) end)
+          from unnest(line_ids) i (line_id)
+         cross join lateral (select * from tekil.settlement_line x where x.line_id = i.line_id offset 0) l
+          left join lateral (select * from tekil.clearing_line x where x.line_id = i.line_id offset 0) c on true
+          left join lateral (select * from tekil.payment x where x.operation_id = l.payment_id offset 0) p on true
+          left join lateral (select * from tekil.settlement_posting x where x.transaction_id = tekil.clearing_id('fee', i.line_id::text) offset 0) f on true
+         cross join lateral (
+             select tekil.line_day(l.event_at, coalesce(l.booking_date, l.value_date), owners.file_zone, owners.ledger_zone) as day,
+                    l.payment_id is null and l.withdrawal_id is null and l.line_id = any (others) as is_other,
+                    case when owners.merchant_pays_fees then coalesce(p.merchant_id, owners.fee_merchant) end as fee_merchant) o
+         cross join lateral (
+             select case when o.is_other then 'other_traffic' when o.fee_merchant is null then 'fees' else 'collection' end as fee_purpose,
+                    case when owners.payout_merchant is null then 'exchange' else 'collection' end as exchange) a
+         cross join lateral (
+             select 'other_traffic', 'other_traffic', 'clearing', -c.claimed_minor, c.currency, null::bigint where o.is_other
+             union all
+             select 'account_line', 'account_settlement', 'clearing', -c.claimed_minor, c.currency, null where p.source = 'account'
+             union all
+             select 'conversion', a.exchange, 'clearing', s.amount_minor, s.currency, owners.payout_merchant
+               from (values (l.amount_minor, l.currency), (-coalesce(l.settled_minor, c.claimed_minor), c.currency)) s (amount_minor, currency)
+              where l.currency <> c.currency and c.claimed_minor <> 0 and not o.is_other and p.source is distinct from 'account'
+             union all
+             select s.part, s.debit, 'clearing', s.amount_minor, f.currency, s.merchant_id
+               from (values ('returned_fee', f.debit, -f.amount_minor, f.merchant_id),
+                            ('moved_fee', a.fee_purpose, f.amount_minor, o.fee_merchant)) s (part, debit, amount_minor, merchant_id)
+              where (f.debit = 'other_traffic') <> o.is_other
+                 or f.payment_id is distinct from l.payment_id and f.currency = l.currency and f.merchant_id is distinct from o.fee_merchant
+             union all
+             select 'account_fee', a.fee_purpose, 'account_settlement', s.fee_minor, coalesce(l.fee_currency, l.currency), o.fee_merchant
+               from (select case when l.kind in ('fee', 'tax') then -coalesce(l.net_minor, l.amount_minor) else l.fee_minor end) s (fee_minor)
+              where case when c.line_id is null and file.is_posted_whole and l.is_booked and s.fee_minor <> 0 then not exists (
+                        select from tekil.settlement_line x, tekil.told_elsewhere(x) e (file_id)
+                         where x.line_id = l.line_id
+                           and (l.payment_id is null or exists (select from tekil.settlement_line y where y.payment_id = l.payment_id
+                                                                   and y.file_id = e.file_id and y.line_id < l.line_id and y.fee_minor <> 0))) end
+             ) w (part, debit, credit, amount_minor, currency, merchant_id)
+         where w.amount_minor <> 0), posted);
+end
+$$;
+
+-- Has a line's postings brought up to date, after its payment or its case has changed.
+create or replace function tekil.clear_again(line bigint) returns void
+    language sql
+    set search_path = pg_catalog
+as $$
+    update tekil.settlement_file f set cleared_line = least(f.cleared_line, line - 1) from tekil.settlement_line l
+     where l.line_id = line and f.file_id = l.file_id
+$$;
+
+-- Notes and returns the fees of payouts that this file repeats, where the first report had none. Stripe's payouts report lacks them.
+create or replace function tekil.late_fees(file bigint, owners tekil.line_owners) returns tekil.settlement_leg[]
+    language sql
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    with late as (
+        update tekil.clearing_line c set added_minor = -(r.replacement ->> 'fee_minor')::bigint
+          from tekil.settlement_repeat r cross join lateral (select * from tekil.settlement_line x where x.line_id = r.line_id offset 0) l
+         where r.file_id = file and r.replacement ->> 'kind' = 'payout' and (r.replacement ->> 'fee_minor')::bigint <> 0
+           and c.line_id = r.line_id and l.fee_minor is null and c.added_minor = 0
+        returning c.*, l.provider_ref, tekil.line_day(l.event_at, l.value_date, owners.file_zone, owners.ledger_zone) as day,
+                  coalesce((select w.merchant_id from tekil.withdrawal w where w.withdrawal_id = l.withdrawal_id and owners.merchant_pays_fees),
+                           owners.fee_merchant) as merchant_id)
+    select array_agg(tekil.leg('late_fee', case when l.merchant_id is null then 'fees' else 'collection' end, 'clearing', -l.added_minor, l.currency,
+                               l.day, l.merchant_id, line_id => l.line_id, file_id => file, reference => l.provider_ref))
+      from late l
+$$;
+
+-- Returns one file's reserves whose stated day has come to clearing, and expects them at the bank as a payout of that day.
+-- False if none is due.
+create or replace function tekil.release_reserves(most int, posted_by text) returns boolean
+    language plpgsql
+    set search_path = pg_catalog
+    set jit = off
+as $$
+declare
+    today constant date := tekil.business_day(clock_timestamp());
+    due record;
+    id uuid;
+    legs tekil.settlement_leg[];
+begin
+    select w.release_on, c.file_id, c.currency, c.provider_id into due
+      from (select * from tekil.withheld_line x where x.release_on <= today order by x.release_on limit 1) w
+      join tekil.clearing_line c using (line_id) join tekil.settlement_file f using (file_id) for no key update of f skip locked;
+    if not found then
+        return false;
+    end if;
+    with taken as (
+        delete from tekil.withheld_line w where w.line_id = any (array(
+            select x.line_id from tekil.withheld_line x join tekil.clearing_line c using (line_id)
+             where x.release_on = due.release_on and (c.file_id, c.currency) = (due.file_id, due.currency) limit most))
+        returning w.line_id),
+    released as (update tekil.clearing_line c set added_minor = c.adjusted_minor from taken t where c.line_id = t.line_id returning c.line_id)
+    select array_agg(tekil.leg('release', 'reserve', 'clearing', -p.amount_minor, p.currency, due.release_on, p.merchant_id, p.payment_id, p.line_id,
+                               reference => p.reference))
+      into legs from released r join tekil.settlement_posting p on p.transaction_id = tekil.clearing_id('adjustment', r.line_id::text);
+    id := tekil.clearing_id('release', concat_ws(' ', due.file_id, due.currency, due.release_on - date 'epoch'));
+    insert into tekil.payout as p (payout_id, provider_id, file_id, names, amount_minor, currency, pays_on, next_at)
+    select id, due.provider_id, due.file_id,
+           -- A first name of its own keeps it apart from the sale's payout, whose reference the bank may repeat.
+           'reserve-' || left(id::text, 8) || array_remove(array_agg(distinct l.reference), null), -sum(l.amount_minor),
+           due.currency, due.release_on, clock_timestamp()
+      from unnest(legs) l having sum(l.amount_minor) <> 0
+    on conflict (payout_id) do update set amount_minor = p.amount_minor + excluded.amount_minor, next_at = excluded.next_at;
+    insert into tekil.clearing_payout (payout_id, is_whole) select id, true where found on conflict (payout_id) do update set is_due = true;
+    perform tekil.post_settlement(due.provider_id, legs, posted_by);
+    return true;
+end
+$$;
+
+-- The ledger day of a line. A file that gives only a date stores midnight in its own zone, and that date holds in every zone.
+create or replace function tekil.line_day(event_at timestamptz, other_day date, file_zone text, ledger_zone text) returns date
+    language sql stable parallel safe
+    return case when event_at is null then coalesce(other_day, (now() at time zone ledger_zone)::date)
+                when (event_at at time zone 'UTC')::time = '00:00' then (event_at at time zone 'UTC')::date
+                when (event_at at time zone coalesce(file_zone, 'Europe/Istanbul'))::time = '00:00'
+                    then (event_at at time zone coalesce(file_zone, 'Europe/Istanbul'))::date
+                else (event_at at time zone ledger_zone)::date end;

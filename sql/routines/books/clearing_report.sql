@@ -1,0 +1,249 @@
+-- The open items that make up each clearing account's balance.
+
+-- The open items that make up each clearing account's balance. An amount is positive where the provider owes it. The subject is
+-- payment/ID, withdrawal/ID, line/ID, case/ID, payout/ID, file/ID or provider/ID; with the provider, currency and kind it identifies the item.
+--   charge, refund, dispute   recorded, and not yet in a report        reported            in a report, and not yet in a payout
+--   withdrawal                posted, or in a report, but not both
+--   unmatched_line            in a report, and not in the ledger       payout              awaited at the bank
+--   booking                   posted by operators, and in no report    payout_difference   received short or over, or not yet returned
+--   conversion                settled in another currency              unreported_payout   paid out beyond what reports list
+--   balance                   an opening balance and later reports     journal             a journal entry whose item has ended otherwise
+create or replace view tekil.clearing_item as
+select provider_id, currency, case when i.amount_minor is null then 'journal' else i.kind end as kind, subject, i.reference,
+       coalesce(i.amount_minor, 0) + coalesce(j.amount_minor, 0) as amount_minor, coalesce(i.since, j.since) as since
+  from (select o.provider_id, o.currency, o.kind, case o.kind when 'withdrawal' then 'withdrawal/' else 'payment/' end || o.operation_id as subject,
+               o.reference, o.amount_minor, o.since
+          from tekil.clearing_open_item o where not exists (select from tekil.clearing_change c where c.operation_id = o.operation_id)
+        union all
+        select * from tekil.live_clearing_items()) i
+  full join (select x.provider_id, x.currency, x.item_kind as kind, x.item_subject as subject, sum(x.amount_minor)::bigint as amount_minor,
+                    min(x.posted_at) as since
+               from tekil.journal_line x where x.item_subject is not null group by 1, 2, 3, 4) j using (provider_id, currency, kind, subject)
+ where coalesce(i.amount_minor, 0) + coalesce(j.amount_minor, 0) <> 0;
+grant select on tekil.clearing_item to tekil_engine;
+
+-- The open clearing items that are not stored: those of payments that have just changed, of lines and bookings without a payment, of
+-- payouts, and of reports. It reads one row of each file and payout, and no settled payment or line.
+-- Few reports say which payout pays a line, so payouts are taken to pay the oldest reports first.
+create or replace function tekil.live_clearing_items()
+    returns table (provider_id bigint, currency text, kind text, subject text, reference text, amount_minor bigint, since timestamptz)
+    language sql stable security definer rows 100
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    with providers as materialized (
+        select v.provider_id, v.kind, tekil.pays_only_tokens(v.provider_id) as pays_only_tokens from tekil.provider v
+         where tekil.uses_clearing(v.provider_id) or exists (select from tekil.clearing_file f where f.provider_id = v.provider_id)),
+    payouts as materialized (
+        select p.provider_id, p.currency, p.payout_id, coalesce(p.names[1], p.merchant_no) as reference, p.written_off_minor,
+               least(p.pays_on::timestamptz, f.imported_at) as since, coalesce(c.posted_minor, 0) as posted_minor,
+               case when exists (select from tekil.payout_failure x where x.payout_id = p.payout_id) or tekil.is_withdrawal(p) then 0
+                    when v.kind <> 'generic' or c.is_whole or v.pays_only_tokens and c.is_due is not false then p.amount_minor
+                    else coalesce(c.claimed_minor, 0) end as claimed_minor, coalesce(c.rounding_minor, 0) as rounding_minor
+          from providers v
+          join tekil.payout p using (provider_id)
+          join tekil.settlement_file f on f.file_id = p.file_id and f.consequences <> 'held'
+          left join tekil.clearing_payout c using (payout_id)),
+    unpaid as materialized (
+        select x.provider_id, x.currency, sum(x.amount_minor) as amount_minor, max(x.since) as since
+          from (select f.provider_id, f.currency, f.net_minor as amount_minor, null::timestamptz as since from tekil.clearing_file f
+                union all select p.provider_id, p.currency, -p.claimed_minor - p.rounding_minor, p.since from payouts p
+                union all select j.provider_id, j.currency, j.amount_minor, j.posted_at from tekil.journal_line j where j.item_subject is null) x
+         group by x.provider_id, x.currency having sum(x.amount_minor) <> 0),
+    -- From the newest report back, until they cover what is unpaid.
+    newest as (
+        select u.provider_id, u.currency, f.file_id, f.net_minor,
+               u.amount_minor - sum(f.net_minor) over (partition by u.provider_id, u.currency order by f.file_id desc) + f.net_minor as rest_minor,
+               sign(u.amount_minor) as direction
+          from unpaid u join tekil.clearing_file f using (provider_id, currency) where f.net_minor <> 0),
+    covering as materialized (
+        select n.*, max(n.file_id) filter (where (n.net_minor - n.rest_minor) * n.direction >= 0)
+                        over (partition by n.provider_id, n.currency) as oldest_id
+          from newest n),
+    nameless as (
+        select l.provider_id, c.currency, l.line_id, null::bigint as case_id, -c.amount_minor as amount_minor, false as is_booking, l.file_id,
+               l.provider_ref
+          from providers v
+         cross join lateral (
+             select * from tekil.settlement_line x
+              where x.provider_id = v.provider_id and x.payment_id is null and x.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')
+             union all
+             select * from tekil.settlement_line x
+              where x.provider_id = v.provider_id and x.payment_id is null and x.kind in ('capture_reversal', 'void', 'chargeback_reversal')
+             union all
+             select * from tekil.settlement_line x
+              where x.provider_id = v.provider_id and x.withdrawal_id is null and x.kind in ('withdrawal', 'withdrawal_return')) l
+         cross join lateral (select x.currency, sum(x.amount_minor) as amount_minor from tekil.line_claim x where x.line_id = l.line_id group by x.currency) c
+         where c.amount_minor <> 0
+        union all
+        select b.provider_id, b.currency, coalesce(b.line_id, k.line_id), b.case_id, b.amount_minor, true, null, coalesce(l.provider_ref, b.reference)
+          from tekil.case_booking b join tekil.reconciliation_case k using (case_id)
+          left join tekil.settlement_line l on l.line_id = coalesce(b.line_id, k.line_id)
+         where b.operation_id is null and b.movement not like 'withdrawal %')
+    select i.provider_id, i.currency, i.kind, 'payment/' || i.operation_id, i.reference, i.amount_minor, i.since
+      from tekil.payment_clearing_items(array(select c.operation_id from tekil.clearing_change c)) i
+    union all
+    select i.provider_id, i.currency, i.kind, 'withdrawal/' || i.operation_id, i.reference, i.amount_minor, i.since
+      from tekil.withdrawal_clearing_items(array(select c.operation_id from tekil.clearing_change c)) i
+    union all
+    select g.provider_id, g.currency, case when g.is_booking then 'booking' else 'unmatched_line' end,
+           coalesce('line/' || g.line_id, 'case/' || g.case_id),
+           coalesce(g.provider_ref, (select l.merchant_ref from tekil.settlement_line l where l.line_id = g.line_id)), g.amount_minor,
+           coalesce((select f.imported_at from tekil.settlement_file f where f.file_id = g.file_id),
+                    (select k.opened_at from tekil.reconciliation_case k where k.case_id = g.case_id))
+      from (select n.provider_id, n.currency, n.provider_ref, min(n.line_id) as line_id, min(n.case_id) as case_id, min(n.file_id) as file_id,
+                   bool_or(n.is_booking) as is_booking, sum(n.amount_minor)::bigint as amount_minor
+              from nameless n
+             group by n.provider_id, n.currency, n.provider_ref, coalesce(n.provider_ref, 'line ' || n.line_id, 'case ' || n.case_id)) g
+     where g.amount_minor <> 0
+    union all
+    select p.provider_id, p.currency,
+           case when p.claimed_minor = 0 and p.posted_minor = 0 then 'booking'
+                when p.posted_minor <> 0 or p.written_off_minor <> 0 then 'payout_difference' else 'payout' end,
+           'payout/' || p.payout_id, p.reference, p.claimed_minor - p.posted_minor - p.written_off_minor, p.since
+      from payouts p where p.claimed_minor <> p.posted_minor + p.written_off_minor
+    union all
+    select c.provider_id, c.currency, 'reported', 'file/' || c.file_id, f.name,
+           case when c.file_id = c.oldest_id then c.rest_minor else c.net_minor end::bigint, f.imported_at
+      from covering c join tekil.settlement_file f using (file_id) where c.file_id >= c.oldest_id
+    union all
+    select u.provider_id, u.currency,
+           case when u.amount_minor * (select sum(j.amount_minor) from tekil.journal_line j
+                                        where (j.provider_id, j.currency) = (u.provider_id, u.currency) and j.item_subject is null) > 0
+                then 'balance' else 'unreported_payout' end,
+           'provider/' || u.provider_id, null, u.amount_minor::bigint, u.since
+      from unpaid u where not exists (select from covering c where (c.provider_id, c.currency) = (u.provider_id, u.currency) and c.oldest_id is not null)
+$$;
+grant execute on function tekil.live_clearing_items() to tekil_engine;
+
+-- The open clearing items of these payments, from their own records: what Tekil recorded and operators booked, less what reports list.
+-- A payment whose parts add up to zero has none. See tekil.clearing_item for the kinds.
+create or replace function tekil.payment_clearing_items(payment_ids uuid[]) returns setof tekil.clearing_open_item
+    language plpgsql stable
+    set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
+as $$
+#variable_conflict use_column
+declare
+    result tekil.clearing_open_item; -- a column that a later release adds stays null
+begin
+    for result in
+    with parts as (
+        select p.operation_id, p.provider_id, p.invoice_id, m.currency, m.part, m.source, m.amount_minor, m.since, p.merchant_id,
+               case when p.source <> 'account' and m.currency = p.currency then p.collection_account_id end as account_id,
+               bool_or(m.currency <> p.currency and m.source = 'line') over (partition by p.operation_id) as is_converted,
+               sum(m.amount_minor) over (partition by p.operation_id, m.currency) as total_minor
+          from (select distinct x from unnest(payment_ids) x) i (operation_id)
+         cross join lateral (select * from tekil.payment x where x.operation_id = i.operation_id offset 0) p
+         cross join lateral (
+             select 'charge', 'record', coalesce(p.captured_minor, p.amount_minor), p.currency, p.completed_at
+              where p.source <> 'account' and p.status = 'Completed'
+             union all
+             select 'refund', 'record', -r.amount_minor, r.currency,
+                    case when (select min(x.part) from tekil.settlement_match x where x.leg_id = r.refund_id) is null then r.completed_at end
+               from tekil.refund r
+              where r.operation_id = p.operation_id and p.source <> 'account' and r.status = 'Completed' and r.charge_reference is null
+                and r.reversed_at is null
+             union all
+             select 'dispute', 'record', -o.amount_minor - o.fee_minor, o.currency, d.opened_at
+               from tekil.dispute d join tekil.dispute_posting o using (dispute_id) where d.operation_id = p.operation_id
+             union all
+             select case when b.kind = 'chargeback' then 'dispute' when b.movement like '%refund%' then 'refund' else 'charge' end, 'booking',
+                    b.amount_minor, b.currency, (select t.posted_at from tekil.ledger_transaction t where t.transaction_id = b.transaction_id)
+               from tekil.case_booking b
+              where b.operation_id = p.operation_id
+                -- The decline of a payment from an account goes back to the payer.
+                and not (p.source = 'account' and p.status = 'Completed' and b.movement like 'decline %' and exists (
+                         select from tekil.ledger_entry e where e.transaction_id = b.transaction_id and e.account_id = p.collection_account_id))
+                and (b.kind in ('adjustment', 'chargeback')
+                     or exists (select from tekil.refund r where r.refund_id = b.refund_id and r.charge_reference is not null))
+             union all
+             select 'charge', 'booking', -c.written_off_minor, c.currency, c.resolved_at
+               from tekil.reconciliation_case c where c.operation_id = p.operation_id and c.written_off_minor <> 0
+             union all
+             -- The excess of a payment that operators resolved as charged has no other record.
+             select 'charge', 'booking', e.amount_minor, e.currency, e.posted_at
+               from tekil.ledger_entry e join tekil.ledger_transaction t using (transaction_id)
+              where e.transaction_id = p.operation_id and e.line = 4 and t.kind = 'resolution'
+             union all
+             select case when l.kind like 'chargeback%' then 'dispute' when l.kind in ('sale', 'capture_reversal') then 'charge' else 'refund' end,
+                    'line', -c.amount_minor, c.currency, (select f.imported_at from tekil.settlement_file f where f.file_id = l.file_id)
+               from tekil.settlement_line l
+              cross join lateral (select x.currency, sum(x.amount_minor)::bigint as amount_minor from tekil.line_claim x
+                                   where x.line_id = l.line_id group by x.currency) c
+              where l.payment_id = p.operation_id and c.amount_minor <> 0) m (part, source, amount_minor, currency, since)),
+    open as (
+        select x.operation_id, x.provider_id, x.currency, x.invoice_id, sum(x.amount_minor) as amount_minor, min(x.since) as since,
+               min(x.merchant_id) as merchant_id, min(x.account_id) as account_id,
+               case when x.is_converted then 'conversion'
+                    when sum(x.amount_minor) filter (where x.source = 'booking') <> 0 then 'booking'
+                    when abs(sum(x.amount_minor) filter (where x.source = 'line'))
+                         > abs(coalesce(sum(x.amount_minor) filter (where x.source = 'record'), 0)) then 'unmatched_line'
+                    else x.part end as kind
+          from parts x where x.total_minor <> 0
+         group by x.operation_id, x.provider_id, x.currency, x.invoice_id, x.is_converted, x.part)
+    select o.operation_id, o.provider_id, o.currency, o.kind, o.invoice_id, sum(o.amount_minor)::bigint,
+           coalesce(min(o.since) filter (where o.amount_minor <> 0), now()), min(o.merchant_id), min(o.account_id) filter (where o.kind <> 'conversion')
+      from open o group by o.operation_id, o.provider_id, o.currency, o.kind, o.invoice_id having sum(o.amount_minor) <> 0
+    loop
+        return next result;
+    end loop;
+end
+$$;
+
+-- The open clearing items of these withdrawals: what is posted for each, less what reports list or the bank account has paid.
+create or replace function tekil.withdrawal_clearing_items(ids uuid[]) returns setof tekil.clearing_open_item
+    language plpgsql stable
+    set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
+as $$
+#variable_conflict use_column
+declare
+    result tekil.clearing_open_item; -- a column that a later release adds stays null
+begin
+    for result in
+    select w.withdrawal_id, w.provider_id, m.currency, 'withdrawal', w.reference, sum(m.amount_minor)::bigint, coalesce(w.completed_at, w.created_at)
+      from (select distinct x from unnest(ids) x) i (withdrawal_id)
+     cross join lateral (select * from tekil.withdrawal x where x.withdrawal_id = i.withdrawal_id offset 0) w
+     cross join lateral (
+         select w.currency, -tekil.withdrawn_minor(w.withdrawal_id) as amount_minor
+         union all
+         select c.currency, -c.amount_minor from tekil.settlement_line l
+          cross join lateral (select x.currency, x.amount_minor from tekil.line_claim x where x.line_id = l.line_id
+                              union all
+                              select x.currency, x.added_minor from tekil.clearing_line x where x.line_id = l.line_id and l.kind <> 'payout' offset 0) c
+          where l.withdrawal_id = w.withdrawal_id
+         union all
+         select p.currency, -p.amount_minor from tekil.posted_leg p where p.withdrawal_id = w.withdrawal_id and p.part = 'bank_entry') m
+     group by w.withdrawal_id, w.provider_id, m.currency, w.reference, w.completed_at, w.created_at having sum(m.amount_minor) <> 0
+    loop
+        return next result;
+    end loop;
+end
+$$;
+revoke all on function tekil.withdrawal_clearing_items from public, tekil_engine; -- release 0.3.0 granted it
+
+-- What each line claims of its operation's record. Its own postings, such as a conversion, change that.
+create or replace view tekil.line_claim as
+select c.line_id, c.currency, c.claimed_minor as amount_minor from tekil.clearing_line c where c.claimed_minor <> 0
+union all
+select p.line_id, p.currency, p.amount_minor from tekil.settlement_posting p where p.part in ('other_traffic', 'conversion', 'account_line');
+
+-- Each clearing account's balance is the sum of its open items. A row names one that is not.
+create or replace function tekil.verify_clearing() returns table (subject text, problem text)
+    language sql stable
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    select 'clearing account of ' || v.name || ' in ' || x.currency,
+           'has a balance of ' || sum(x.balance_minor) || ', but open items of ' || sum(x.items_minor)
+      from (select a.provider_id, a.currency, b.available_minor + b.reserved_minor as balance_minor, 0 as items_minor
+              from tekil.account a join tekil.account_balance b using (account_id) where a.kind = 'system' and a.purpose = 'clearing'
+            union all
+            select i.provider_id, i.currency, 0, i.amount_minor from tekil.clearing_item i) x
+      join tekil.provider v using (provider_id)
+     group by v.name, x.currency having sum(x.balance_minor) <> sum(x.items_minor)
+$$;
+grant execute on function tekil.verify_clearing() to tekil_engine;

@@ -1,0 +1,288 @@
+-- What is still open at the end of a day. Each item is resolved or carried before the close.
+
+-- What is still open of everything that began before the end of `last_day`, with the newest note that carries it. Missing and
+-- quarantined files count only for their own day, because nothing may ever replace them. `object_id` names the payment, withdrawal, case,
+-- file or provider that the item is about; `detail` is a case's kind, a file's name, a missing file's day, an invoice or a payout's
+-- reference. Clearing and cases have their amounts at the end of the day. A late payout is listed until a case covers it.
+-- Money in transit is no exception: reported money makes a clearing item only seven business days after it became available.
+create or replace function tekil.day_checklist(last_day date) returns setof tekil.closed_day_item
+    language plpgsql stable rows 100
+    set search_path = pg_catalog
+    set jit = off
+as $$
+#variable_conflict use_column
+declare
+    result tekil.closed_day_item; -- a column that a later release adds stays null
+begin
+    for result in
+    with days as materialized (select * from tekil.days_to_close(last_day)),
+    period as materialized (select min(d.starts_at) as starts_at, max(d.ends_at) as ends_at from days d),
+    items (item, kind, object_id, provider_id, detail, amount_minor, currency, since) as (
+        select concat_ws('/', 'missing_file', u.provider_id, to_char(d.day, 'YYYY-MM-DD')), 'missing_file', u.provider_id::text, u.provider_id,
+               to_char(d.day, 'YYYY-MM-DD'), null::numeric, null::text, u.since
+          from days d cross join lateral tekil.unreported_activity(tstzrange(d.starts_at, d.ends_at)) u
+        union all
+        select w.kind || '/' || w.object_id,
+               case when w.status = 'Unknown' then 'unknown_' || w.kind when w.kind = 'file' then 'held_file'
+                    when w.cause in ('suspense', 'debt') then w.cause else 'case' end,
+               case w.kind when 'refund' then w.payment_id::text else w.object_id end, w.provider_id,
+               case w.kind when 'case' then w.cause else w.reference end,
+               case w.kind when 'case' then tekil.case_amount(w.object_id::bigint, p.ends_at) else w.amount_minor end, w.currency, w.opened_at
+          from period p join tekil.waiting_item w on w.opened_at < p.ends_at
+         where w.kind in ('payment', 'refund', 'withdrawal', 'case', 'file') and w.status <> 'quarantined'
+        union all -- not in the inbox yet, but their money may belong to these days
+        select n.kind || '/' || n.id, 'unknown_' || n.kind, o.payment_id::text, o.provider_id,
+               (select x.invoice_id from tekil.payment x where x.operation_id = o.payment_id), o.amount_minor, o.currency, o.created_at
+          from period p, tekil.pending_operation n, lateral (select * from tekil.operation x where x.operation_id = n.reported_id limit 1) o
+         where n.kind <> 'withdrawal' and (n.kind <> 'payment' or n.reason not in ('bank_debit', 'bank_transfer', 'credit_approval'))
+           and n.overdue_at > statement_timestamp() and o.created_at < p.ends_at
+        union all
+        select 'file/' || f.file_id, 'quarantined_file', f.file_id::text, f.provider_id, f.name, null, null, f.imported_at
+          from period p join tekil.quarantined_file f on f.imported_at >= p.starts_at and f.imported_at < p.ends_at
+        union all
+        select 'payout/' || o.payout_id, 'late_payout', o.payout_id::text, o.provider_id, o.reference, o.amount_minor, o.currency,
+               tekil.day_start(o.due_on, (select min(x.time_zone) from days x))
+          from period p join tekil.missing_payout o on coalesce(o.case_opened_at, 'infinity') >= p.ends_at
+         where o.pays_on < last_day and o.due_on <= last_day
+        union all
+        select concat_ws('/', 'clearing', i.provider_id, i.currency), 'clearing', i.provider_id::text, i.provider_id, null,
+               tekil.clearing_balance(i.provider_id, i.currency, (select p.ends_at from period p)), i.currency, min(i.since)
+          from tekil.clearing_item i
+         where i.since < (select p.ends_at from period p) and i.kind <> 'payout'
+           and case when i.kind in ('reported', 'balance') then last_day >= console.due_day(greatest(i.since::date, (
+                        select f.available_on from tekil.clearing_file f
+                         where f.file_id = substring(i.subject from '^file/(.*)')::bigint and f.currency = i.currency)), 7) else true end
+         group by i.provider_id, i.currency
+        union all
+        select 'bank/' || b.currency, 'bank_difference', b.currency, null, null, b.matched_minor - b.posted_minor, b.currency, p.starts_at
+          from period p, tekil.bank_comparison((select min(d.day) from days d), last_day) b where b.matched_minor <> b.posted_minor)
+    select last_day, i.*, c.note, c.operator_id, c.carried_at
+      from items i
+      left join lateral (select * from tekil.day_carry x where x.item = i.item and x.day in (select d.day from days d)
+                          order by x.carried_at desc limit 1) c on true
+    loop
+        return next result;
+    end loop;
+end
+$$;
+
+-- Carries checklist items into the next day, or replaces their notes. Without a list it carries every item that has no note yet.
+create or replace function tekil.carry_day_items(me tekil.operator, last_day date, items text[], note text) returns jsonb
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    problem constant text := coalesce(case when not tekil.works_on_desk(me.role) then 'not_allowed' end,
+                                      tekil.day_problem(last_day), tekil.text_problem(note, 2000, true));
+    moment constant timestamptz := clock_timestamp();
+    carried bigint;
+begin
+    if problem is not null then
+        return tekil.answer(problem);
+    end if;
+    insert into tekil.day_carry (day, item, kind, amount_minor, currency, note, operator_id, carried_at)
+    select last_day, i.item, i.kind, i.amount_minor, i.currency, carry_day_items.note, me.operator_id, moment
+      from tekil.day_checklist(last_day) i
+     where items is null and i.note is null or i.item in (select unnest(items))
+     order by i.item
+    on conflict (item, day) do update
+       set amount_minor = excluded.amount_minor, note = excluded.note, operator_id = excluded.operator_id, carried_at = excluded.carried_at;
+    get diagnostics carried = row_count;
+    return tekil.answer(case when carried = 0 then 'no_change' else 'done' end, jsonb_build_object('count', carried));
+end
+$$;
+
+-- The providers with payments, refunds or withdrawals in a period that neither a complete file nor a fetch covers, and the first such time.
+-- A provider whose reports list all of them needs no cover.
+create or replace function tekil.unreported_activity(period tstzrange) returns table (provider_id bigint, since timestamptz)
+    language sql stable rows 5
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    with covers as materialized (
+        select v.provider_id, tekil.settlement_cover(v.provider_id, null) + case when f.starts_on < f.fetched_through then tstzmultirange(
+                   tstzrange(f.starts_on::timestamp at time zone z.zone, f.fetched_through::timestamp at time zone z.zone)) else '{}' end as cover
+          from tekil.provider v
+          left join tekil.settlement_fetch f using (provider_id)
+         cross join lateral (select case v.kind when 'iyzico' then 'Europe/Istanbul' else 'UTC' end) z (zone)
+         where v.kind <> 'internal'),
+    activity as (
+        select a.provider_id, a.first_at, a.last_at from tekil.provider_activity a where a.quarter >= lower(period) and a.quarter < upper(period)
+        union all
+        select a.provider_id, a.first_at, a.last_at
+          from tekil.provider_activity_span s
+         cross join lateral unnest(tstzmultirange(period) - tstzmultirange(s.noted)) rest
+         cross join lateral tekil.read_provider_activity(lower(rest), upper(rest)) a
+         where s.only_row
+        union all
+        select r.provider_id, r.created_at, r.created_at from tekil.refund r
+         where r.created_at >= lower(period) and r.created_at < upper(period) and r.status <> 'Failed'
+        union all
+        -- One that awaited approval counts when it was released, at most two months after its request.
+        select w.provider_id, w.sendable_at, w.sendable_at from tekil.withdrawal w
+         where w.created_at >= lower(period) - interval '62 days' and w.created_at < upper(period) and w.sendable_at <@ period
+           and w.status <> 'Failed')
+    select a.provider_id, min(a.first_at) from activity a join covers c using (provider_id)
+     where not c.cover @> tstzrange(a.first_at, a.last_at, '[]') group by a.provider_id
+    having case when count(*) > 0 then tekil.has_unreported(a.provider_id, period) end -- once for each provider
+$$;
+
+-- Whether a provider has an operation in a period that no applied report lists. Beyond 200,000 payments at a generic provider that
+-- also charges accounts, it assumes so.
+create or replace function tekil.has_unreported(provider bigint, period tstzrange) returns boolean
+    language plpgsql stable
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set jit = off
+as $$
+declare
+    held constant bigint[] := array(select f.file_id from tekil.settlement_file f
+                                     where f.provider_id = provider and f.consequences = 'held' and f.state = 'imported');
+begin
+    return exists (
+        select from tekil.idempotency_record r
+         where r.status = 'Unknown' and r.provider_id = provider and r.created_at <@ period and r.kind in ('payment', 'capture', 'refund')
+        union all
+        select from (select * from tekil.clearing_open_item o where not exists (select from tekil.clearing_change c where c.operation_id = o.operation_id)
+                     union all
+                     select * from tekil.payment_clearing_items(array(select c.operation_id from tekil.clearing_change c))) i
+         where i.provider_id = provider and i.kind in ('charge', 'refund') and i.since <@ period
+        union all
+        select from tekil.withdrawal w
+         where w.provider_id = provider and w.created_at >= lower(period) - interval '62 days' and w.created_at < upper(period)
+           and w.sendable_at <@ period and w.status <> 'Failed'
+           and not exists (select from tekil.settlement_line l where l.withdrawal_id = w.withdrawal_id and l.file_id <> all (held))
+           and not exists (select from tekil.deposit d where d.withdrawal_id = w.withdrawal_id and d.place > 0)
+        union all
+        select from (select o.id, row_number() over () as place
+                       from (select p.operation_id from tekil.payment p
+                              where p.created_at >= lower(period) and p.created_at < upper(period) and p.provider_id = provider
+                                and p.source = 'account' and p.status = 'Completed'
+                             union all
+                             select r.refund_id from tekil.refund r
+                              where r.created_at >= lower(period) and r.created_at < upper(period) and r.provider_id = provider and r.status = 'Completed'
+                                and (select p.source from tekil.payment p where p.operation_id = r.operation_id) = 'account') o (id)) a
+         where (select v.kind = 'generic' from tekil.provider v where v.provider_id = provider)
+           and (a.place > 200000 or not exists (
+                select from tekil.settlement_match m
+                 where m.leg_id = a.id and (held = '{}' or (select l.file_id from tekil.settlement_line l where l.line_id = m.line_id) <> all (held))
+                offset 0)));
+end
+$$;
+
+-- Stores the providers' activity in the next quarter of an hour, once its payments have had time to commit.
+create or replace function tekil.note_provider_activity() returns void
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+declare
+    quarter constant interval := '15 minutes';
+    settled constant timestamptz := date_bin(quarter, clock_timestamp() - interval '10 minutes', timestamptz 'epoch');
+    span tstzrange;
+    since timestamptz;
+begin
+    select s.noted into span from tekil.provider_activity_span s
+     where s.only_row and (isempty(s.noted) or upper(s.noted) < settled) for no key update skip locked;
+    if not found then
+        return;
+    end if;
+    since := coalesce(upper(span), settled - quarter);
+    insert into tekil.provider_activity select * from tekil.read_provider_activity(since, since + quarter);
+    -- Time without payments, such as a night with no engine, is passed at once.
+    update tekil.provider_activity_span s
+       set noted = tstzrange(coalesce(lower(span), since), least(settled, date_bin(quarter,
+               least((select min(p.created_at) from tekil.payment p where p.created_at >= since + quarter),
+                     (select min(o.created_at) from tekil.payment_step o where o.kind = 'capture' and o.created_at >= since + quarter)),
+               timestamptz 'epoch')))
+     where s.only_row;
+    delete from tekil.provider_activity a where a.quarter < (select max(d.ends_at) from tekil.closed_day d);
+end
+$$;
+grant execute on function tekil.note_provider_activity() to tekil_engine;
+
+-- The first and last payment of each provider in each quarter of an hour, from the payments themselves.
+-- A hold moves no money, so it counts when it is captured.
+create or replace function tekil.read_provider_activity(since timestamptz, until timestamptz) returns setof tekil.provider_activity
+    language plpgsql stable rows 100
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set jit = off
+as $$
+declare
+    result tekil.provider_activity; -- a column that a later release adds stays null
+begin
+    for result in
+    select date_bin('15 minutes', a.created_at, timestamptz 'epoch'), a.provider_id, min(a.created_at), max(a.created_at)
+      from (select p.created_at, p.provider_id from tekil.payment p
+             where p.created_at >= since and p.created_at < until and p.status <> 'Failed'
+               and (p.stage is null or not (select s.is_manual from tekil.staged_payment s where s.payment_id = p.operation_id))
+            union all
+            select o.created_at, o.provider_id from tekil.payment_step o
+             where o.kind = 'capture' and o.created_at >= since and o.created_at < until and o.status <> 'Failed') a
+     group by 1, 2
+    loop
+        return next result;
+    end loop;
+end
+$$;
+
+-- What a case had at risk just before an instant. Changes are kept only until their day is closed.
+create or replace function tekil.case_amount(of_case bigint, until timestamptz) returns bigint
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select coalesce((select h.earlier_minor from tekil.case_amount_change h
+                      where h.case_id = of_case and h.changed_at >= until order by h.changed_at limit 1),
+                    (select c.at_risk_minor from tekil.reconciliation_case c where c.case_id = of_case))
+$$;
+
+-- Stores a case's amount before it changes, for tekil.case_amount.
+create or replace function tekil.keep_case_amount() returns trigger
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+begin
+    insert into tekil.case_amount_change (case_id, changed_at, earlier_minor) values (old.case_id, clock_timestamp(), old.at_risk_minor);
+    return null;
+end
+$$;
+
+-- What a provider owed in a currency at an instant, by the ledger: today's balance without the entries since then.
+create or replace function tekil.clearing_balance(provider bigint, of_currency text, until timestamptz) returns numeric
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select coalesce(sum(b.available_minor::numeric + b.reserved_minor + (
+               select coalesce(sum(e.amount_minor), 0) from tekil.ledger_entry e where e.account_id = a.account_id and e.posted_at >= until)), 0)
+      from tekil.account a cross join lateral (select * from tekil.account_balance x where x.account_id = a.account_id offset 0) b
+     where a.kind = 'system' and a.purpose = 'clearing' and a.provider_id = provider and a.currency = of_currency
+$$;
+
+-- The statements' matched lines of these days, against what the ledger has posted to bank accounts for those dates. The two are equal
+-- once everything is posted. Payouts of files from before schema 118 were not posted whole, and are left out of both.
+create or replace function tekil.bank_comparison(first_day date, last_day date)
+    returns table (currency text, matched_minor numeric, posted_minor numeric)
+    language sql stable rows 2
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set jit = off
+as $$
+    select x.currency, sum(x.matched), sum(x.posted)
+      from (select p.currency, a.amount_minor, 0
+              from tekil.payout p join tekil.settlement_file f using (file_id) cross join lateral tekil.arrival_days(p.payout_id) a
+             where f.is_posted_whole and a.day between first_day and last_day
+               and p.payout_id in (select r.payout_id from tekil.deposit d join tekil.deposit_arrival n using (line_id)
+                                     join tekil.payout_arrival r using (arrival_id) where d.came_on between first_day and last_day)
+            union all
+            select d.currency, d.amount_minor, 0 from tekil.deposit d join tekil.settlement_file f using (file_id)
+             where d.withdrawal_id is not null and d.place > 0 and d.came_on between first_day and last_day
+               and (f.is_posted_whole or exists (select from tekil.settlement_posting s where s.withdrawal_id = d.withdrawal_id))
+             group by d.withdrawal_id, d.currency, d.amount_minor
+            union all
+            select e.currency, 0, -e.amount_minor from tekil.posted_leg s join tekil.ledger_entry e on e.transaction_id = s.transaction_id and e.line = 1
+             where s.debit in ('bank', 'merchant_bank') and s.source_date between first_day and last_day
+               and (s.withdrawal_id is not null
+                    or (select f.is_posted_whole from tekil.payout p join tekil.settlement_file f using (file_id) where p.payout_id = s.payout_id))
+           ) x (currency, matched, posted)
+     group by x.currency
+$$;

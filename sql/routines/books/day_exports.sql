@@ -1,0 +1,258 @@
+-- The exports of closed days: trial balance, journals and hledger.
+
+-- The lines of an export of closed days. The console and tekild both write these, so their files are identical.
+-- The detailed journal's references follow the column `rows`, so that the earlier columns keep their places. They are users' text, and
+-- get an apostrophe where a spreadsheet would read a formula.
+create or replace function tekil.period_export(first_day date, last_day date, report text, with_totals boolean) returns setof text
+    language plpgsql stable rows 1000
+    set search_path = pg_catalog
+as $$
+declare
+    closed tekil.closed_day := tekil.check_day_export(first_day, report);
+    dated text;
+    one record;
+    width int;
+    fixed int; -- the cells before `rows`
+    lines bigint := 0;
+    cells text[];
+begin
+    perform tekil.check_day_export(last_day, report);
+    if last_day - first_day not between 0 and 365 then
+        raise exception 'an export covers 1 to 366 days, from the first to the last' using errcode = '22023';
+    end if;
+    for closed in select * from tekil.closed_day d where d.day between first_day and last_day order by d.day loop
+        if report = 'hledger' then
+            return query select * from tekil.hledger_lines(closed, closed.day = first_day);
+            continue;
+        end if;
+        dated := to_char(closed.day, 'YYYY-MM-DD') || ',' || closed.time_zone;
+        for one in execute format('select * from tekil.%I($1)', replace(report, '-', '_') || '_rows') using closed.day loop
+            continue when one.record = 'total' and not with_totals or one.record = 'header' and closed.day > first_day;
+            cells := one.cells;
+            if one.record = 'header' then
+                width := cardinality(cells);
+                fixed := coalesce(array_position(cells, 'source_date') - 1, width);
+                return next 'record,date,time_zone,' || array_to_string(cells[:fixed] || array['rows'] || cells[fixed + 1:], ',');
+                continue;
+            elsif array_to_string(cells, e'\x01') ~ '[",;\t\r\n]|\x01\s*[-=+@]' then
+                cells := array(select case when t.cell ~ '[",;\t\r\n]' then '"' || replace(t.cell, '"', repeat('"', 2)) || '"' else t.cell end
+                                 from unnest(cells) with ordinality c (cell, place), regexp_replace(c.cell, '^(?=\s*[-=+@])', '''') t (cell) order by c.place);
+            end if;
+            lines := lines + (one.record = 'line')::int;
+            return next concat(one.record, ',', dated, ',', array_to_string(cells[:fixed] || one.row_count::text || cells[fixed + 1:], ',', ''));
+        end loop;
+    end loop;
+    if with_totals and report <> 'hledger' then
+        return next concat('end,', dated, repeat(',', fixed + 1), lines, repeat(',', width - fixed));
+    end if;
+end
+$$;
+
+-- The lines of one closed day's export. See tekil.period_export.
+create or replace function tekil.day_export(of_day date, report text, with_totals boolean) returns setof text
+    language sql stable rows 1000
+    set search_path = pg_catalog
+as $$
+    select * from tekil.period_export(of_day, of_day, report, with_totals)
+$$;
+
+-- The lines and totals of tekil.day_export, each as a JSON object. Amounts are decimal strings.
+create or replace function tekil.day_export_json(of_day date, report text, with_totals boolean) returns setof text
+    language plpgsql stable rows 1000
+    set search_path = pg_catalog
+    set jit = off
+as $$
+declare
+    closed constant tekil.closed_day := tekil.check_day_export(of_day, report);
+    one record;
+    names text[];
+begin
+    for one in execute format('select * from tekil.%I($1)', replace(report, '-', '_') || '_rows') using of_day loop
+        if one.record = 'header' then
+            names := array['record', 'date', 'time_zone'] || one.cells || array['rows'];
+        elsif one.record = 'line' or with_totals then
+            return next json_strip_nulls(json_object(names,
+                array[one.record, to_char(of_day, 'YYYY-MM-DD'), closed.time_zone] || one.cells || one.row_count::text))::text;
+        end if;
+    end loop;
+end
+$$;
+
+-- Returns the closed day of an export, or raises an error that says why there is no such export.
+create or replace function tekil.check_day_export(of_day date, report text) returns tekil.closed_day
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    closed constant tekil.closed_day := (select d from tekil.closed_day d where d.day = of_day);
+begin
+    if closed.day is null then
+        raise exception 'day % is not closed', to_char(of_day, 'YYYY-MM-DD') using errcode = '22023';
+    elsif (report in ('trial-balance', 'journal', 'detailed-journal', 'hledger')) is not true then
+        raise exception 'no export is named "%"', report using errcode = '22023';
+    end if;
+    return closed;
+end
+$$;
+
+-- The rows of a closed day's trial balance for tekil.day_export.
+create or replace function tekil.trial_balance_rows(of_day date) returns table (record text, cells text[], row_count bigint)
+    language sql stable rows 50
+    set search_path = pg_catalog
+as $$
+    select 'header', '{account_code,account_name,currency,opening_debit,opening_credit,debit,credit,closing_debit,closing_credit}', null::bigint
+    union all
+    (select case when b.account_code is null then 'total' else 'line' end,
+            array[b.account_code, b.account_name, b.currency,
+                  tekil.decimal_text(sum(greatest(-b.opening_minor, 0)), c.exponent), tekil.decimal_text(sum(greatest(b.opening_minor, 0)), c.exponent),
+                  tekil.decimal_text(sum(b.debit_minor), c.exponent), tekil.decimal_text(sum(b.credit_minor), c.exponent),
+                  tekil.decimal_text(sum(greatest(-b.closing_minor, 0)), c.exponent), tekil.decimal_text(sum(greatest(b.closing_minor, 0)), c.exponent)],
+            case when b.account_code is null then count(*) end
+       from tekil.day_balance b join tekil.currency c on c.code = b.currency where b.day = of_day
+      group by b.currency, c.exponent, rollup ((b.account_code, b.account_name))
+      order by b.account_code is null, b.currency collate "C", b.account_code collate "C")
+$$;
+
+-- The rows of a closed day's summarized journal for tekil.day_export: one balanced journal for each posting kind and currency.
+create or replace function tekil.journal_rows(of_day date) returns table (record text, cells text[], row_count bigint)
+    language sql stable rows 50
+    set search_path = pg_catalog
+as $$
+    select 'header', '{transaction_id,account_code,account_name,description,currency,debit,credit,entries}', null::bigint
+    union all
+    (select case when p.kind is null then 'total' else 'line' end,
+            array[to_char(of_day, 'YYYYMMDD') || '-' || p.kind || '-' || p.currency, p.account_code, b.account_name,
+                  'Tekil ' || tekil.posting_title(p.kind) || ' postings', p.currency,
+                  tekil.decimal_text(sum(p.amount_minor) filter (where not p.is_credit), c.exponent),
+                  tekil.decimal_text(sum(p.amount_minor) filter (where p.is_credit), c.exponent), sum(p.entries)::text],
+            case when p.kind is null then count(*) end
+       from tekil.day_posting p join tekil.day_balance b using (day, account_code, currency) join tekil.currency c on c.code = p.currency
+      where p.day = of_day
+      group by p.currency, c.exponent, rollup ((p.kind, p.is_credit, p.account_code, b.account_name))
+      order by p.kind is null, p.currency collate "C", p.kind collate "C", p.is_credit, p.account_code collate "C")
+$$;
+
+-- The rows of a closed day's detailed journal for tekil.day_export: one for each entry. The totals are those stored at the close, so
+-- they also check the lines. Account names are left out, because they can be changed or erased.
+create or replace function tekil.detailed_journal_rows(of_day date) returns table (record text, cells text[], row_count bigint)
+    language plpgsql stable rows 1000
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set jit = off
+as $$
+declare
+    closed constant tekil.closed_day := (select d from tekil.closed_day d where d.day = of_day);
+begin
+    return query select 'header', '{transaction_id,line,posted_at,account_code,account_id,description,currency,debit,credit,'
+                                  'source_date,invoice,payout,merchant,provider,reference}'::text[], null::bigint;
+    return query
+    select 'line', array[e.transaction_id::text, e.line::text, tekil.utc_text(e.posted_at),
+               e.account_code, e.account_id::text, concat('Tekil ', tekil.posting_title(e.kind), ' of payment ' || e.operation_id,
+                   case e.kind when 'withdrawal_return' then (
+                       select ' of withdrawal ' || p.withdrawal_id from tekil.withdrawal_posting p where p.transaction_id = e.transaction_id) end),
+               e.currency,
+               case when e.amount_minor < 0 then tekil.decimal_text(-e.amount_minor::numeric, c.exponent) end,
+               case when e.amount_minor > 0 then tekil.decimal_text(e.amount_minor, c.exponent) end,
+               to_char(coalesce(s.source_date, of_day), 'YYYY-MM-DD'), s.invoice_id, s.payout, s.merchant, s.provider, s.reference], null::bigint
+      from tekil.coded_entry e join tekil.currency c on c.code = e.currency
+     cross join lateral (select * from tekil.posting_source x where x.transaction_id = e.transaction_id offset 0) s
+     where e.posted_at >= closed.starts_at and e.posted_at < closed.ends_at order by e.posted_at, e.transaction_id, e.line;
+    return query
+    select 'total', array[null, null, null, null, null, null, p.currency,
+               tekil.decimal_text(sum(p.amount_minor) filter (where not p.is_credit), c.exponent),
+               tekil.decimal_text(sum(p.amount_minor) filter (where p.is_credit), c.exponent), null, null, null, null, null, null], sum(p.entries)::bigint
+      from tekil.day_posting p join tekil.currency c on c.code = p.currency
+     where p.day = of_day group by p.currency, c.exponent order by p.currency collate "C";
+end
+$$;
+
+-- A closed day as an hledger journal: its opening balances if asked, every transaction, and its stored closing balances as assertions.
+create or replace function tekil.hledger_lines(closed tekil.closed_day, with_opening boolean) returns setof text
+    language plpgsql stable rows 1000
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+as $$
+declare
+    day_text constant text := to_char(closed.day, 'YYYY-MM-DD');
+begin
+    if with_opening then
+        return query values ('decimal-mark .'), (day_text || ' Opening balances');
+        return query
+        select format('    %s %s  %s %s', b.account_code, b.account_name, tekil.decimal_text(-b.opening_minor, c.exponent), b.currency)
+          from tekil.day_balance b join tekil.currency c on c.code = b.currency
+         where b.day = closed.day and b.opening_minor <> 0 order by b.currency collate "C", b.account_code collate "C";
+    end if;
+    return query
+    select t.text
+      from (select x.*, x.line = min(x.line) over (partition by x.transaction_id) as is_first from tekil.coded_entry x
+             where x.posted_at >= closed.starts_at and x.posted_at < closed.ends_at) e
+      join tekil.day_balance b on (b.day, b.account_code, b.currency) = (closed.day, e.account_code, e.currency)
+      join tekil.currency c on c.code = e.currency
+     cross join lateral (
+           select 0, format('%s (%s) %s', day_text, e.transaction_id, regexp_replace(concat_ws(', ', tekil.posting_title(e.kind),
+                         'invoice ' || s.invoice_id, 'payout ' || s.payout, 'merchant ' || s.merchant, s.reference,
+                         'dated ' || to_char(nullif(s.source_date, closed.day), 'YYYY-MM-DD')), '[;|[:cntrl:]]', ' ', 'g'))
+             from tekil.posting_source s where e.is_first and s.transaction_id = e.transaction_id
+           union all
+           select 1, format('    %s %s  %s %s', b.account_code, b.account_name, tekil.decimal_text(-e.amount_minor::numeric, c.exponent), e.currency)
+           ) t (place, text)
+     order by e.posted_at, e.transaction_id, e.line, t.place;
+    return next day_text || ' Closing balances';
+    return query
+    select format('    %s %s  0 %4$s = %3$s %4$s', b.account_code, b.account_name, tekil.decimal_text(-b.closing_minor, c.exponent), b.currency)
+      from tekil.day_balance b join tekil.currency c on c.code = b.currency
+     where b.day = closed.day order by b.currency collate "C", b.account_code collate "C";
+end
+$$;
+
+-- The chart of accounts of the day's exports. Codes never change: accounting systems map them. A clearing account's code is followed
+-- by its provider's id.
+create or replace view tekil.account_class (kind, purpose, code, name) as values
+    ('system',   'bank',               '1000', 'Bank'),
+    ('system',   'merchant_bank',      '1010', 'Merchant bank'),
+    ('system',   'funding',            '1100', 'Funding'),
+    ('system',   'account_settlement', '1150', 'Settled account payments'),
+    ('system',   'clearing',           '1200', 'Clearing'),
+    ('system',   'reserve',            '1300', 'Provider reserves'),
+    ('system',   'receivable',         '1400', 'Receivables'),
+    ('customer', 'general',            '2000', 'Customer accounts'),
+    ('merchant', 'general',            '2100', 'Merchant accounts'),
+    ('merchant', 'collection',         '2200', 'Merchant collections'),
+    ('system',   'other_traffic',      '2500', 'Other systems'),
+    ('system',   'loans',              '2600', 'Provider loans'),
+    ('system',   'suspense',           '2900', 'Suspense'),
+    ('system',   'opening',            '3000', 'Opening balances'),
+    ('system',   'paid_out',           '3100', 'Paid out to merchants'),
+    ('system',   'fees',               '6000', 'Provider fees'),
+    ('system',   'adjustments',        '6100', 'Provider adjustments'),
+    ('system',   'exchange',           '6200', 'Exchange and rounding'),
+    ('system',   'loss',               '6900', 'Losses');
+
+-- Ledger entries with their posting kind and account code. Both are looked up by key, so that a period costs only its own entries.
+create or replace view tekil.coded_entry as
+select e.transaction_id, e.line, e.account_id, e.amount_minor, e.currency, e.posted_at, t.kind, t.operation_id,
+       concat_ws('-', coalesce(c.code, '9999'), a.provider_id) as account_code
+  from tekil.ledger_entry e
+ cross join lateral (select x.kind, x.operation_id from tekil.ledger_transaction x where x.transaction_id = e.transaction_id offset 0) t
+ cross join lateral (select x.kind, x.purpose, x.provider_id from tekil.account x where x.account_id = e.account_id offset 0) a
+  left join tekil.account_class c on (c.kind, c.purpose) = (a.kind, a.purpose);
+
+-- The documents behind each ledger transaction. `reference` is a withdrawal's, a transfer's, a journal entry's voucher or a voided file.
+create or replace view tekil.posting_source as
+select t.transaction_id,
+       coalesce(s.source_date, (select d.source_date from tekil.dispute_posting d where t.kind <> 'charge' and d.transaction_id = t.transaction_id))
+           as source_date, p.invoice_id, s.reference as payout,
+       (select m.name from tekil.merchant m where m.merchant_id = coalesce(s.merchant_id, p.merchant_id, w.merchant_id, r.merchant_id)) as merchant,
+       (select v.name from tekil.provider v where v.provider_id = coalesce(s.provider_id, p.provider_id, w.provider_id)) as provider,
+       coalesce(w.reference, r.reference, t.description) as reference
+  from tekil.ledger_transaction t
+  left join lateral (select * from tekil.settlement_posting x where t.kind <> 'charge' and x.transaction_id = t.transaction_id offset 0) s on true
+  left join lateral (select * from tekil.payment x where x.operation_id = coalesce(t.operation_id, s.payment_id) offset 0) p on true
+  left join lateral (select * from tekil.withdrawal x where t.operation_id is null and x.withdrawal_id = coalesce(s.withdrawal_id, (
+                         select n.withdrawal_id from tekil.withdrawal_posting n where n.transaction_id = t.transaction_id)) offset 0) w on true
+  left join lateral (select * from tekil.merchant_transfer x where t.kind = 'transfer' and x.transfer_id = t.transaction_id offset 0) r on true;
+
+-- What the exports call a kind of posting.
+create or replace function tekil.posting_title(kind text) returns text
+    language sql immutable parallel safe
+    return case kind when 'reversal' then 'refund' else replace(kind, '_', ' ') end;

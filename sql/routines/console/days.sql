@@ -1,0 +1,165 @@
+-- The ledger's days, their checklists and their exports.
+
+-- The ledger's days up to today: closed, requested (a close is pending or approved), open, or running (not ended). Until the first
+-- close it lists the last month.
+create function console.ledger_days()
+    returns table (day date, status text, time_zone text, starts_us bigint, ends_us bigint, entries bigint, carried bigint, request_id uuid,
+                   requested_by text, approved_by text, closed_us bigint, digest text)
+    language sql stable security definer rows 100
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    with today as (
+        select (statement_timestamp() at time zone c.time_zone)::date as day,
+               ((select min(a.created_at) from tekil.account a where a.account_id = (select min(x.account_id) from tekil.account x))
+                at time zone c.time_zone)::date as first_day
+          from tekil.ledger_calendar c where c.only_row),
+    days as (
+        select d.day, d.time_zone, d.starts_at, d.ends_at, d.request_id, d.closed_at, d.digest from tekil.closed_day d
+        union all
+        select d.*, (select r.request_id from tekil.action_request r
+                      where r.kind = 'close_day' and (r.state = 'approved' or r.state = 'pending' and r.expires_at > statement_timestamp())
+                        and to_char(d.day, 'YYYY-MM-DD') between r.effect #>> '{close,firstDay}' and r.object_id
+                      order by r.created_at limit 1), null, null
+          from today t
+         cross join lateral generate_series(0, case when exists (select from tekil.closed_day) then 0
+                                                    else least(greatest(t.day - t.first_day, 1), 31) end) back
+         cross join lateral tekil.days_to_close(t.day - back) d)
+    select d.day, case when d.closed_at is not null then 'closed' when d.request_id is not null then 'requested'
+                       when d.ends_at <= statement_timestamp() then 'open' else 'running' end,
+           d.time_zone, (extract(epoch from d.starts_at) * 1000000)::bigint, (extract(epoch from d.ends_at) * 1000000)::bigint,
+           case when d.closed_at is not null then (select coalesce(sum(p.entries), 0)::bigint from tekil.day_posting p where p.day = d.day) end,
+           case when d.closed_at is not null then (select count(*) from tekil.closed_day_item i where i.day = d.day) end,
+           d.request_id,
+           (select o.login::text from tekil.action_request r join tekil.operator o on o.operator_id = r.requested_by where r.request_id = d.request_id),
+           (select string_agg(o.login, ', ' order by x.at) from tekil.action_decision x join tekil.operator o on o.operator_id = x.decided_by
+             where x.request_id = d.request_id and x.decision = 'approve'),
+           (extract(epoch from d.closed_at) * 1000000)::bigint, d.digest
+      from days d
+$$;
+grant execute on function console.ledger_days() to tekil_support, tekil_auditor, tekil_admin;
+
+-- The statements' matched lines of these days, and the bank postings for them. See tekil.bank_comparison.
+create function console.bank_comparison(first_day date, last_day date)
+    returns table (currency text, exponent int, matched_minor numeric, posted_minor numeric)
+    language sql stable security definer rows 2
+    set search_path = pg_catalog
+as $$
+    select b.currency, c.exponent::int, b.matched_minor, b.posted_minor
+      from tekil.bank_comparison(first_day, last_day) b join tekil.currency c on c.code = b.currency
+$$;
+grant execute on function console.bank_comparison to tekil_support, tekil_auditor, tekil_admin;
+
+-- The time zone of the ledger's open days. Day close, Reports and Insights all count days in it.
+create function console.business_zone() returns text
+    language sql stable security definer
+    set search_path = pg_catalog
+as $$
+    select c.time_zone from tekil.ledger_calendar c where c.only_row
+$$;
+grant execute on function console.business_zone() to tekil_support, tekil_auditor, tekil_admin;
+
+-- Carries items of a day's checklist, with a note. Null carries every item that is not carried yet.
+create function console.carry_day_items(client_action_id uuid, day text, items text[], note text) returns jsonb
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+declare
+    answer jsonb := tekil.begin_act(client_action_id, 'day.carry', jsonb_build_array(day, items, note));
+begin
+    if answer is null then
+        answer := tekil.carry_day_items(tekil.caller(), tekil.parse_day(day), items, note);
+        perform tekil.end_act(client_action_id, 'day.carry', day, answer, answer -> 'facts');
+    end if;
+    return answer;
+end
+$$;
+grant execute on function console.carry_day_items(uuid, text, text[], text) to tekil_operations;
+
+-- The trial balances of closed days. Credit balances are positive.
+create view console.day_balance as
+select b.day, b.account_code, b.account_name, b.currency, c.exponent, b.opening_minor, b.debit_minor, b.credit_minor, b.closing_minor
+  from tekil.day_balance b join tekil.currency c on c.code = b.currency;
+grant select on console.day_balance to tekil_support, tekil_auditor, tekil_admin;
+
+-- The lines of a closed day's CSV file. See tekil.day_export.
+create function console.day_export(of_day date, report text, with_totals boolean) returns setof text
+    language sql stable security definer rows 1000
+    set search_path = pg_catalog
+as $$
+    select * from tekil.day_export(of_day, report, with_totals)
+$$;
+grant execute on function console.day_export(date, text, boolean) to tekil_support, tekil_auditor, tekil_admin;
+
+-- The checklist of an open day, or the items that a closed day carried. `previous_note` carried the item out of the last closed
+-- day. Support does not read the notes.
+create function console.day_items(of_day date)
+    returns table (item text, kind text, object_id text, provider text, detail text, amount_minor numeric, currency text, exponent int,
+                   since_us bigint, carried_by text, carried_us bigint, note text, previous_note text)
+    language sql stable security definer rows 100
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    select i.item, i.kind, i.object_id, v.name, i.detail, i.amount_minor, i.currency, c.exponent::int,
+           (extract(epoch from i.since) * 1000000)::bigint, o.login::text, (extract(epoch from i.carried_at) * 1000000)::bigint,
+           case when m.reads_notes then i.note end, case when m.reads_notes then p.note end
+      from (select * from tekil.closed_day_item x where x.day = of_day
+            union all
+            select * from tekil.day_checklist(of_day) where of_day <= current_date + 2) i
+     cross join (select console.reads_customers() or session_user = current_user as reads_notes) m
+      left join tekil.provider v on v.provider_id = i.provider_id
+      left join tekil.currency c on c.code = i.currency
+      left join tekil.operator o on o.operator_id = i.operator_id
+      left join tekil.closed_day_item p on p.item = i.item and p.day = (select max(d.day) from tekil.closed_day d where d.day < of_day)
+$$;
+grant execute on function console.day_items(date) to tekil_support, tekil_auditor, tekil_admin;
+
+-- The lines of an export of closed days. See tekil.period_export.
+create function console.period_export(first_day date, last_day date, report text, with_totals boolean) returns setof text
+    language sql stable security definer rows 1000
+    set search_path = pg_catalog
+as $$
+    select * from tekil.period_export(first_day, last_day, report, with_totals)
+$$;
+grant execute on function console.period_export to tekil_support, tekil_auditor, tekil_admin;
+
+-- The trial balance of these days, closed or not, in the form of console.day_balance. Closed days come from their stored balances.
+-- Open days are summed from the entries since the last close, which before the first close are all entries.
+create function console.trial_balance(first_day date, last_day date)
+    returns table (account_code text, account_name text, currency text, exponent int, opening_minor numeric, debit_minor numeric,
+                   credit_minor numeric, closing_minor numeric)
+    language plpgsql stable security definer rows 50
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set jit = off
+as $$
+declare
+    base constant tekil.closed_day := (select d from tekil.closed_day d where d.day <= last_day order by d.day desc limit 1);
+    since timestamptz;
+    until timestamptz;
+begin
+    select min(d.starts_at), max(d.ends_at) into since, until
+      from tekil.days_to_close(least(last_day, current_date + 2)) d where d.day >= first_day;
+    return query
+    select x.code, coalesce(max(x.name), concat_ws(' ', coalesce(c.name, 'Other'), v.name)), x.currency::text, u.exponent::int,
+           sum(x.opening), sum(x.debit), sum(x.credit), sum(x.opening + x.credit - x.debit)
+      from (select b.account_code, b.account_name, b.currency,
+                   case when b.day < first_day then b.closing_minor when b.day = first_day then b.opening_minor else 0 end,
+                   case when b.day < first_day then 0 else b.debit_minor end, case when b.day < first_day then 0 else b.credit_minor end
+              from tekil.day_balance b where b.day between least(first_day, base.day) and base.day
+            union all
+            select concat_ws('-', coalesce(k.code, '9999'), a.provider_id), null, a.currency, e.opening, e.debit, e.credit
+              from (select n.account_id, coalesce(sum(n.amount_minor) filter (where n.posted_at < since), 0) as opening,
+                           coalesce(-sum(n.amount_minor) filter (where n.posted_at >= since and n.amount_minor < 0), 0) as debit,
+                           coalesce(sum(n.amount_minor) filter (where n.posted_at >= since and n.amount_minor > 0), 0) as credit
+                      from tekil.ledger_entry n where n.posted_at >= coalesce(base.ends_at, '-infinity') and n.posted_at < until
+                     group by n.account_id) e
+              join tekil.account a on a.account_id = e.account_id
+              left join tekil.account_class k on (k.kind, k.purpose) = (a.kind, a.purpose)) x (code, name, currency, opening, debit, credit)
+      join tekil.currency u on u.code = x.currency
+      left join tekil.account_class c on c.code = split_part(x.code, '-', 1)
+      left join tekil.provider v on v.provider_id::text = split_part(x.code, '-', 2)
+     group by x.code, x.currency, u.exponent, c.name, v.name having sum(x.opening) <> 0 or sum(x.debit + x.credit) <> 0;
+end
+$$;
+grant execute on function console.trial_balance(date, date) to tekil_support, tekil_auditor, tekil_admin;

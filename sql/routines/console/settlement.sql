@@ -1,0 +1,208 @@
+-- Settlement files, their lines, and payouts.
+
+-- Files that tell what providers booked, newest first by (imported_at, file_id), with what each says of itself. Its day is the
+-- first that it covers, by the provider's own clock; null where it proves no period.
+create view console.settlement_file as
+select f.file_id, v.name as provider, f.name, f.profile, f.format, f.kind, f.channel, f.state, f.why, f.proof, f.completeness,
+       f.findings, f.sums, f.read_count, f.inserted_count, f.known_count, f.skipped_count, f.rejected_count, f.content_bytes,
+       encode(f.content_sha256, 'hex') as content_sha256, f.consequences, f.version, f.imported_by, f.imported_at,
+       (extract(epoch from f.imported_at) * 1000000)::bigint as imported_us,
+       (extract(epoch from f.covers_from) * 1000000)::bigint as covers_from_us,
+       (extract(epoch from f.covers_to) * 1000000)::bigint as covers_to_us,
+       console.settlement_day(f.covers_from, coalesce(v.settlement_cut_off, '00:00'),
+                              coalesce(v.settlement_zone, 'Europe/Istanbul'))::text as day,
+       f.reason
+  from tekil.settlement_file f
+  join tekil.provider v on v.provider_id = f.provider_id;
+grant select on console.settlement_file to tekil_support, tekil_auditor, tekil_admin;
+
+-- The lines of settlement files, by (file_id, line_id), each with the payment that it is about and the rule by which it settles
+-- it. What the provider and the merchant call it is masked for support.
+create view console.settlement_line as
+select l.line_id, l.file_id, l.record_no, l.physical_line, l.kind, l.provider_type, l.is_booked, l.amount_minor, l.currency,
+       c.exponent, l.fee_minor, l.payment_id, l.refund_id, l.named_by, m.rule, p.invoice_id, n.name as merchant,
+       coalesce(p.stage, p.status) as payment_status, p.amount_minor as payment_minor, p.currency as payment_currency,
+       case when console.reads_customers() then l.provider_ref end as provider_reference,
+       case when console.reads_customers() then l.merchant_ref end as merchant_reference,
+       (extract(epoch from l.event_at) * 1000000)::bigint as event_us, l.booking_date::text as booked_on, l.value_date::text as value_on,
+       w.withdrawal_id, w.reference as withdrawal_reference
+  from tekil.settlement_line l
+  left join tekil.settlement_match m on m.line_id = l.line_id
+  left join tekil.payment p on p.operation_id = l.payment_id
+  left join tekil.withdrawal w on w.withdrawal_id = coalesce(l.withdrawal_id, case l.kind when 'entry' then (
+                select d.withdrawal_id from tekil.deposit d where d.line_id = l.line_id) end)
+  left join tekil.merchant n on n.merchant_id = coalesce(p.merchant_id, w.merchant_id)
+  left join tekil.currency c on c.code = l.currency;
+grant select on console.settlement_line to tekil_support, tekil_auditor, tekil_admin;
+
+-- What a settlement file leaves open: lines that settle nothing yet, and payments and refunds that it should have and lacks; with the case
+-- that was opened for it. The difference is the file's money less ours: what it tells and our books do not have is above zero.
+create view console.settlement_exception as
+select x.consequence_id, x.file_id, x.line_id, l.physical_line, l.kind, x.payment_id, x.state, x.outcome, k.case_id,
+       x.state <> 'done' or k.case_id is not null as is_open,
+       case when x.refund_id is not null then r.amount_minor
+            when l.line_id is null then - p.amount_minor
+            when x.outcome in ('amount_mismatch', 'refund_mismatch') and p.currency = l.currency
+            then l.amount_minor - case when r.status = 'Completed' then - r.amount_minor
+                                       when r.refund_id is null and p.status = 'Completed' then coalesce(p.captured_minor, p.amount_minor)
+                                       else 0 end
+            when x.outcome = 'withdrawal_mismatch' and w.currency = l.currency and w.status = 'Completed'
+            then l.amount_minor - sign(l.amount_minor)::int * w.amount_minor
+            when x.outcome = 'corrected_line' then coalesce((x.facts ->> 'amountMinor')::bigint, 0) - l.amount_minor
+            else l.amount_minor end as difference_minor,
+       coalesce(l.currency, p.currency) as currency, c.exponent, p.invoice_id, m.name as merchant, coalesce(p.stage, p.status) as payment_status,
+       w.withdrawal_id, w.reference as withdrawal_reference
+  from tekil.settlement_consequence x
+  left join tekil.settlement_line l on l.line_id = x.line_id
+  left join tekil.payment p on p.operation_id = coalesce(l.payment_id, x.payment_id)
+  left join tekil.refund r on r.refund_id = coalesce(l.refund_id, x.refund_id)
+  left join tekil.withdrawal w on w.withdrawal_id = l.withdrawal_id
+  left join tekil.merchant m on m.merchant_id = coalesce(p.merchant_id, w.merchant_id)
+  left join tekil.currency c on c.code = coalesce(l.currency, p.currency)
+  -- What a case is about: the payment or withdrawal, else the line's own key.
+  left join tekil.reconciliation_case k on k.kind = x.outcome and k.state = 'open'
+        and k.subject = coalesce(l.payment_id, l.withdrawal_id,
+                                 case when x.outcome = 'unexpected_withdrawal' and l.operation_ref ~* '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
+                                      then l.operation_ref::uuid end,
+                                 case when l.occurrence > 1 then md5(l.line_key || ' ' || l.occurrence)::uuid else l.line_key end, x.payment_id);
+grant select on console.settlement_exception to tekil_support, tekil_auditor, tekil_admin;
+
+-- Records of settlement files that could not be read, with why and the first of their bytes; these may name people, and are
+-- masked for support.
+create view console.settlement_reject as
+select r.file_id, r.record_no, r.physical_line, r.why, case when console.reads_customers() then r.raw end as raw, r.reason
+  from tekil.settlement_reject r;
+grant select on console.settlement_reject to tekil_support, tekil_auditor, tekil_admin;
+
+-- The rules by which lines settle payments.
+create view console.settlement_rule as select r.rule, r.meaning from tekil.settlement_rule r;
+grant select on console.settlement_rule to tekil_support, tekil_auditor, tekil_admin;
+
+-- What may be the same money, the newest by proposal_id. state: proposed; accepted or refused by people; overtaken, where one
+-- side has been matched otherwise. A proposal is accepted by the act force_match on object_id, with evidence beside
+-- what proves it; it is refused by console.refuse_proposal.
+create view console.settlement_proposal as
+select p.proposal_id, p.rule, u.meaning, p.line_id, l.file_id, f.name as file_name, l.physical_line,
+       coalesce(l.provider_ref, l.other_refs ->> 'bank', l.merchant_ref) as line_reference, l.amount_minor, l.currency, r.exponent,
+       coalesce(l.value_date, l.booking_date, (l.event_at at time zone coalesce(v.settlement_zone, 'Europe/Istanbul'))::date) as line_on,
+       v.name as provider, p.payment_id, y.invoice_id, m.name as merchant, coalesce(y.stage, y.status) as payment_status,
+       (extract(epoch from y.created_at) * 1000000)::bigint as payment_created_us,
+       (select jsonb_agg(jsonb_build_object('payoutId', o.payout_id, 'reference', o.names[1], 'merchantNo', o.merchant_no,
+                   'cardScheme', o.card_scheme, 'amountMinor', o.amount_minor, 'paysOn', o.pays_on) order by o.payout_id)
+          from tekil.payout o where o.payout_id = any (p.payouts)) as payouts,
+       p.case_id, coalesce(p.case_id::text, 'proposal-' || p.proposal_id) as object_id,
+       case when p.payment_id is null then '{}' else jsonb_build_object('payment', p.payment_id) end as evidence,
+       case when p.outcome is not null then p.outcome
+            when exists (select from tekil.settlement_match x where x.line_id = p.line_id)
+                 or exists (select from tekil.settlement_match x where x.leg_id = p.payment_id)
+                 or y.status = 'Failed'
+                 or exists (select from tekil.deposit_arrival x where x.line_id = p.line_id)
+                 or exists (select from tekil.payout_standing x
+                             where x.payout_id = any (p.payouts) and x.outcome <> 'payout_not_arrived' and not x.awaits_debit) then 'overtaken'
+            else 'proposed' end as state,
+       (extract(epoch from p.at) * 1000000)::bigint as proposed_us, p.ended_by, (extract(epoch from p.ended_at) * 1000000)::bigint as ended_us,
+       p.reason
+  from tekil.settlement_proposal p
+  join tekil.settlement_rule u on u.rule = p.rule
+  join tekil.settlement_line l on l.line_id = p.line_id
+  join tekil.settlement_file f on f.file_id = l.file_id
+  join tekil.provider v on v.provider_id = l.provider_id
+  join tekil.currency r on r.code = l.currency
+  left join tekil.payment y on y.operation_id = p.payment_id
+  left join tekil.merchant m on m.merchant_id = y.merchant_id;
+grant select on console.settlement_proposal to tekil_support, tekil_auditor, tekil_admin;
+
+-- Says that what is proposed to be the same money is not. One person may: it changes no payment and no account.
+create function console.refuse_proposal(client_action_id uuid, proposal_id bigint, reason text) returns jsonb
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+declare
+    answer jsonb := tekil.begin_act(client_action_id, 'desk.refuse_proposal', jsonb_build_array(proposal_id, reason));
+begin
+    if answer is null then
+        answer := tekil.refuse_proposal(tekil.caller(), proposal_id, reason);
+        perform tekil.end_act(client_action_id, 'desk.refuse_proposal', concat('proposal ', proposal_id), answer, '{}');
+    end if;
+    return answer;
+end
+$$;
+grant execute on function console.refuse_proposal(uuid, bigint, text) to tekil_operations;
+
+-- What should come to bank accounts and what came of it, by (pays_on, payout_id). It is late after three business days.
+-- Of several parts the last one's arrival is told. state: held (its file waits for two people), expected, late, written_off, arrived, short, over,
+-- failed, offset (later deductions left nothing). A negative amount is a debit of the bank account.
+create view console.payout as
+select p.payout_id, v.name as provider, p.file_id, f.name as file_name, p.line_id, p.names[1] as reference, p.merchant_no,
+       p.card_scheme, p.amount_minor, p.currency, r.exponent, p.pays_on, console.due_day(console.banking_day(p.pays_on), 3) as due_on,
+       case when s.has_failed and s.missing_minor = 0 then 'failed'
+            when p.amount_minor = 0 and s.parts = 0 and s.missing_minor = 0 then 'offset'
+            when s.outcome <> 'payout_not_arrived' then substr(s.outcome, 8)
+            when p.written_off_minor <> 0 then 'written_off'
+            when f.consequences = 'held' then 'held'
+            when current_date > console.due_day(console.banking_day(p.pays_on), 3) then 'late' else 'expected' end as state,
+       s.arrived_minor, nullif(p.written_off_minor, 0) as written_off_minor, a.rule, a.arrival_id, a.made_by,
+       (extract(epoch from a.at) * 1000000)::bigint as matched_us,
+       (select c.case_id from tekil.reconciliation_case c
+         where c.kind in ('payout_short', 'payout_over', 'payout_not_arrived') and c.subject = p.payout_id and c.state = 'open'
+         order by c.case_id desc limit 1) as case_id
+  from tekil.payout p
+  join tekil.provider v on v.provider_id = p.provider_id
+  join tekil.settlement_file f on f.file_id = p.file_id
+  join tekil.currency r on r.code = p.currency
+  join tekil.payout_standing s on s.payout_id = p.payout_id
+  left join tekil.payout_arrival a on a.payout_id = p.payout_id and a.arrival_id = s.arrival_id;
+grant select on console.payout to tekil_support, tekil_auditor, tekil_admin;
+
+-- The parts in which payouts came, by (payout_id, part). Each has the deposits of its arrival: console.deposit.
+create view console.payout_arrival as
+select a.payout_id, a.part, a.arrival_id, a.arrived_minor, a.rule, a.made_by, (extract(epoch from a.at) * 1000000)::bigint as matched_us
+  from tekil.payout_arrival a;
+grant select on console.payout_arrival to tekil_support, tekil_auditor, tekil_admin;
+
+-- What came to bank accounts by their statements, by (came_on, line_id), each once; without an arrival it is not known to be a payout. Of
+-- what is held, the file waits for two people. What the bank took back is not among them, and neither is a returned withdrawal.
+create view console.deposit as
+select d.line_id, d.file_id, f.name as file_name, l.physical_line, l.other_refs ->> 'bank' as bank_reference, d.amount_minor,
+       d.currency, r.exponent, d.came_on, a.arrival_id, f.consequences = 'held' as is_held
+  from tekil.deposit d
+  join tekil.settlement_file f on f.file_id = d.file_id
+  join tekil.settlement_line l on l.line_id = d.line_id
+  join tekil.currency r on r.code = d.currency
+  left join tekil.deposit_arrival a on a.line_id = d.line_id
+ where d.amount_minor > 0 and d.taken_back_by is null and d.withdrawal_id is null and (d.is_counted or f.consequences = 'held');
+grant select on console.deposit to tekil_support, tekil_auditor, tekil_admin;
+
+-- Debits of bank accounts, each once, with the columns of console.deposit and negative amounts. One with an arrival is a negative payout,
+-- or a payout that was returned.
+create view console.bank_debit as
+select d.line_id, d.file_id, f.name as file_name, l.physical_line, l.other_refs ->> 'bank' as bank_reference, d.amount_minor,
+       d.currency, r.exponent, d.came_on, a.arrival_id, false as is_held
+  from tekil.deposit d
+  join tekil.settlement_file f on f.file_id = d.file_id
+  join tekil.settlement_line l on l.line_id = d.line_id
+  join tekil.currency r on r.code = d.currency
+  left join tekil.deposit_arrival a on a.line_id = d.line_id
+ where d.amount_minor < 0 and (a.arrival_id is not null or exists (select from tekil.open_debit o where o.line_id = d.line_id));
+grant select on console.bank_debit to tekil_support, tekil_auditor, tekil_admin;
+
+-- The open items that make up each provider's clearing balance; tekil.clearing_item has the kinds. Of an unmatched line, file_id is its file.
+-- A view calls functions with its reader's rights, and operators have none in the schema tekil.
+create function console.open_clearing_items() returns setof tekil.clearing_item
+    language sql stable security definer rows 100
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    select * from tekil.clearing_item
+$$;
+grant execute on function console.open_clearing_items() to tekil_support, tekil_auditor, tekil_admin;
+
+create view console.clearing_item as
+select concat_ws(':', i.provider_id, i.currency, i.kind, i.subject) as item_id, v.name as provider, i.currency, r.exponent, i.kind, i.subject,
+       i.reference, i.amount_minor, i.since, (extract(epoch from i.since) * 1000000)::bigint as since_us,
+       case when i.subject like 'line/%' then (select l.file_id from tekil.settlement_line l where l.line_id = substr(i.subject, 6)::bigint) end
+           as file_id
+  from console.open_clearing_items() i
+  join tekil.provider v on v.provider_id = i.provider_id
+  join tekil.currency r on r.code = i.currency;
+grant select on console.clearing_item to tekil_support, tekil_auditor, tekil_admin;

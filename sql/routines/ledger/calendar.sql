@@ -1,0 +1,49 @@
+-- The ledger's days, which begin at midnight in the business time zone.
+
+-- The ledger's day at an instant.
+create or replace function tekil.business_day(instant timestamptz) returns date
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select (instant at time zone c.time_zone)::date from tekil.ledger_calendar c where c.only_row
+$$;
+
+-- The first instant of a day in a time zone. Where the clock is set back and midnight comes twice, it is the first midnight.
+create or replace function tekil.day_start(day date, zone text) returns timestamptz
+    language sql stable strict
+    set search_path = pg_catalog
+as $$
+    select least(day::timestamp at time zone zone, (day - interval '1 hour') at time zone zone + interval '1 hour')
+$$;
+
+-- The time of a posting for this day: in the day's last minute, after its payments, or now if it has not ended. The first open day
+-- replaces a closed one. Batches get different instants, because the close and the ledger check divide their work by time.
+create or replace function tekil.time_in_day(of_day date) returns timestamptz
+    language sql
+    set search_path = pg_catalog
+as $$
+    select least(clock_timestamp(),
+                 tekil.day_start(greatest(of_day, (c.posts_from at time zone c.time_zone)::date) + 1, c.time_zone) - interval '1 minute'
+                     + interval '1 second' * (extract(epoch from clock_timestamp()) % 3600 / 61))
+      from tekil.ledger_calendar c where c.only_row
+$$;
+
+-- Sets the time zone of the open days. False if it is no IANA name; PostgreSQL would read an abbreviation as a fixed offset.
+create or replace function tekil.set_ledger_zone(zone text, made_by text) returns boolean
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    previous text;
+begin
+    if not exists (select from pg_timezone_names n where n.name = zone and (n.name = 'UTC' or n.name ~ '^[A-Z][A-Za-z]+/')) then
+        return false;
+    end if;
+    select c.time_zone into previous from tekil.ledger_calendar c where c.only_row for no key update;
+    if previous <> zone then
+        update tekil.ledger_calendar c set time_zone = zone where c.only_row;
+        perform tekil.write_audit('owner', null, made_by, 'day.set_zone', zone, null, jsonb_build_object('before', previous, 'after', zone));
+    end if;
+    return true;
+end
+$$;
