@@ -1,4 +1,4 @@
-# Embeds sql/ as named constants: sql/queries/operations/claim.sql becomes tekil::sql::operations::claim.
+# Embeds sql/ as named constants: "-- name: claim" in sql/queries/payments/operations.sql becomes tekil::sql::operations::claim.
 # tekil_embed_sql(<target> <queries|console|bench|demo|schema>): "schema" embeds migrations and routines as an ordered list.
 # The header names the statements, a source holds their text: a text that changes compiles one file.
 function(tekil_embed_sql target kind)

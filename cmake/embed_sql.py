@@ -32,34 +32,48 @@ def read(path: str) -> str:
         return f.read()
 
 
-def numbered(path: str) -> str:
+def numbered(label: str, text: str) -> str:
     """A statement's text, in which each :name of its "-- parameters:" lines has become $n. See core/db/arguments.h."""
-    text = read(path)
     names = re.findall(r"\w+", " ".join(re.findall(r"^-- parameters: (.*)$", text, re.M)))
     use = re.compile(r"(?<![:\w]):([a-z]\w*)")
     if names and sorted(set(use.findall(text))) != sorted(names):
-        raise SystemExit("%s: the parameters that it lists are not those that it uses" % path)
+        raise SystemExit("%s: the parameters that it lists are not those that it uses" % label)
     return use.sub(lambda found: "$%d" % (names.index(found[1]) + 1), text) if names else text
+
+
+def nouns(base: Path) -> dict[str, list[tuple[str, str]]]:
+    """Each noun's statements as (name, text). A noun is a file in which a line "-- name: …" begins each statement.
+
+    The console's statements have fragments, so there a noun is a folder with a file for each statement.
+    """
+    found: dict[str, list[tuple[str, str]]] = {}
+    for path in sorted(base.rglob("*.sql")):
+        if base.name == "console":
+            found.setdefault(path.parent.name, []).append((path.stem, read(str(path))))
+            continue
+        _, *parts = re.split(r"\n-- name: (\w+)\n", read(str(path)))
+        if not parts:
+            raise SystemExit('%s: begin each statement with a line "-- name: its_name"' % path)
+        found.setdefault(path.stem, []).extend(zip(parts[::2], parts[1::2]))
+    return found
 
 
 def statements(root: str, kind: str, header: str) -> tuple:
     """A header that names them and a source that holds them: a changed text compiles one file, not all that use one."""
     names = ["// Made from sql/%s: one constant a statement." % kind, "#pragma once", "#include \"core/base/statement.h\""]
     texts = ["// Made from sql/%s." % kind, "#include \"%s\"" % header]
-    base = os.path.join(root, kind)
     scope = "" if kind == "queries" else "::" + kind
     if kind == "console":
         version = max(int(file[1:5]) for file in os.listdir(os.path.join(root, "migrations")))
         names.append("namespace tekil::sql::console { extern const int kSchemaVersion; }")
         texts.append("constinit const int tekil::sql::console::kSchemaVersion = %d;" % version)
-    for noun in sorted(os.listdir(base)) if os.path.isdir(base) else []:
+    for noun, named in sorted(nouns(Path(root, kind)).items()):
         for out in (names, texts):
             out.append("namespace tekil::sql%s::%s {" % (scope, noun))
-        for file in sorted(os.listdir(os.path.join(base, noun))):
-            name = file.removesuffix(".sql")
+        for name, text in sorted(named):
             names.append("extern const Statement %s;" % identifier(name))
             texts.append("constinit const Statement %s{\"%s.%s\", %s};" % (
-                identifier(name), noun, name, literal(numbered(os.path.join(base, noun, file)))))
+                identifier(name), noun, name, literal(numbered(noun + "." + name, text))))
         for out in (names, texts):
             out.append("}")
     return "\n".join(names) + "\n", "\n".join(texts) + "\n"

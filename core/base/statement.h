@@ -5,7 +5,7 @@
 
 namespace tekil::sql {
 
-// One file of sql/queries or sql/console. The name is "<noun>.<file>".
+// One statement of sql/queries or sql/console. The name is "<noun>.<statement>".
 struct Statement {
     std::string_view name;
     std::string_view text;

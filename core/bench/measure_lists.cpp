@@ -17,7 +17,7 @@ constexpr std::size_t kMerchants = 100;
 constexpr int kPages = 5;
 constexpr std::int64_t kDayUs = 86'400'000'000;
 
-// As in sql/bench/lists/payments.sql.
+// As in sql/bench/lists.sql.
 enum Merchant : std::uint8_t { Large, Dormant, Small };
 
 struct Search {

@@ -19,7 +19,7 @@ public:
 
     void add(const SettlementLine& line, const LineIdentity& identity);
     std::size_t size() const { return m_keys.size(); }
-    // What sql/queries/settlement/add_lines takes; the batch is empty afterwards.
+    // What the statement settlement.add_lines takes; the batch is empty afterwards.
     db::Params take(std::int64_t fileId, std::int64_t providerId);
 
 private:

@@ -54,7 +54,7 @@ value_date = "value_date"
 payout = "payout"
 )";
 
-// The events of the month. Ages count back from the start of the seeding; sql/demo/history/plan.sql has the payments.
+// The events of the month. Ages count back from the start of the seeding; the statement history.plan has the payments.
 class Story {
 public:
     Story(HistoryWriter& writer, DemoCustomer example, std::int64_t nowUs)

@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::int64_t kHistoryBatch = 500;
 
-// How the bank books a planned payment; see sql/demo/history/plan.sql.
+// How the bank books a planned payment; see the statement history.plan.
 BankRule ruleFor(std::string_view outcome, std::string_view tag, const BankOperation& charge)
 {
     constexpr std::array kDeclineCodes{"insufficient_funds", "do_not_honor",       "insufficient_funds", "expired_card",

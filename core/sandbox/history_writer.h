@@ -38,7 +38,7 @@ public:
     std::optional<db::Rows> run(const sql::Statement& statement, const db::Params& params = {});
     std::string textOf(const sql::Statement& statement, const db::Params& params = {}); // the first cell
 
-    // What is written from now on is moved to this moment by sql/demo/history/backdate_steps.sql.
+    // What is written from now on is moved to this moment by the statement history.backdate_steps.
     void beginStep(std::int64_t atUs);
 
     void processPlannedPayments(const std::function<void(int percent)>& onProgress);
@@ -70,7 +70,7 @@ private:
         return !m_error;
     }
     void processBatch(std::int64_t first, std::int64_t last);
-    // Lets the bank take a row of sql/demo/history/send.sql. Nothing: no response ever arrives.
+    // Lets the bank take a row of the statement history.send. Nothing: no response ever arrives.
     std::optional<std::string> charge(const db::Rows& sent, int row);
     std::optional<db::Rows> act(const std::string& login, const sql::Statement& statement, const db::Params& params);
 

@@ -36,7 +36,7 @@ FINISHED = re.compile(r"\.simplified\(|setPlaceholderText|[\"'\\ ]XXX[\"'\\ ]")
 def sql_in_cpp(path: str, text: str):
     for at, literal in literals_of(text):
         if SQL.search(literal):
-            yield at, "SQL lives in sql/queries or sql/console, one statement a file: \"%s…\"" % literal.strip()[:50]
+            yield at, "SQL lives in sql/queries or sql/console: \"%s…\"" % literal.strip()[:50]
         elif SESSION.search(literal) and not path.startswith(DOORS):
             yield at, "only %s say \"%s\"" % (" and ".join(DOORS), literal.strip()[:50])
 

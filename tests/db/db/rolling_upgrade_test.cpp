@@ -352,10 +352,10 @@ private Q_SLOTS:
             QDirIterator files(QString::fromStdString(test::sourceDirectory() + "/sql/queries"), QDir::Files,
                                QDirIterator::Subdirectories);
             while (files.hasNext())
-                if (QFile file(files.next());
-                    file.open(QIODevice::ReadOnly)
-                    && owner.exec("deallocate all; prepare statement as " + file.readAll().toStdString()).ok())
-                    names << file.fileName();
+                if (QFile file(files.next()); file.open(QIODevice::ReadOnly))
+                    for (const QString& named : QString::fromUtf8(file.readAll()).split(QStringLiteral("\n-- name: ")))
+                        if (owner.exec("deallocate all; prepare statement as -- " + named.toStdString()).ok())
+                            names << file.fileName() + u' ' + named.section(u'\n', 0, 0);
             return names;
         };
         const QStringList before = preparable();

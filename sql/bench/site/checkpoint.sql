@@ -1,2 +1,0 @@
--- Writes everything out, as the server does by itself now and then.
-checkpoint

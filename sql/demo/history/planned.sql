@@ -1,2 +1,0 @@
--- How many payments are planned.
-select count(*) from plan

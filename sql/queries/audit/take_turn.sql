@@ -1,2 +1,0 @@
--- Keeps every other sealer away until the transaction ends.
-select from tekil.audit_turn for no key update

@@ -1,2 +1,0 @@
--- The time zone of the open days.
-select c.time_zone from tekil.ledger_calendar c

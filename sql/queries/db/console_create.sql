@@ -1,2 +1,0 @@
--- Schema console, empty.
-CREATE SCHEMA console

@@ -1,2 +1,0 @@
--- What the views and functions were built from.
-SELECT digest FROM tekil.routine_digest

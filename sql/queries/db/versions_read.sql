@@ -1,2 +1,0 @@
--- What has been applied, in order.
-SELECT version, name, checksum FROM tekil.schema_version WHERE version > 0 ORDER BY version

@@ -1,2 +1,0 @@
--- Wakes those who show payments; it carries nothing and decides nothing.
-select pg_catalog.pg_notify('tekil_changed', '')

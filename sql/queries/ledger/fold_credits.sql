@@ -1,2 +1,0 @@
--- Puts unfolded credits into their accounts' balances. See tekil.fold_credits.
-select tekil.fold_credits()

@@ -1,2 +1,0 @@
--- Samples the database-wide gauges.
-select tekil.sample_gauges($1::timestamptz)

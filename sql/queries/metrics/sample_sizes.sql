@@ -1,2 +1,0 @@
--- Samples table and index sizes when they are due.
-select tekil.sample_sizes($1::timestamptz)

@@ -1,2 +1,0 @@
--- Folds seconds that nobody draws any more into the totals. See tekil.fold_flow.
-select tekil.fold_flow($1)

@@ -1,2 +1,0 @@
--- Pauses withdrawals and merchants' refunds until an administrator resumes them.
-select tekil.pause_outgoing(null)

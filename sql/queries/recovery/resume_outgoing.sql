@@ -1,2 +1,0 @@
--- See tekil.resume_outgoing.
-select tekil.resume_outgoing($1)
