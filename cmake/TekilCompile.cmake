@@ -86,14 +86,16 @@ function(tekil_optimize_less)
 endfunction()
 
 # tekil_sources(<target> <absolute path…>): adds sources, which with TEKIL_UNITY are compiled several at a time.
+# It sets TEKIL_UNITS to the files that group them. A second call for one target needs a TEKIL_SOURCE_GROUP.
 function(tekil_sources target)
   target_sources(${target} PRIVATE ${ARGN})
   set_target_properties(${target} PROPERTIES AUTOMOC_EXECUTABLE "${CMAKE_BINARY_DIR}/moc")
+  set(TEKIL_UNITS "" PARENT_SCOPE)
   if(NOT TEKIL_UNITY)
     return()
   endif()
   # Each build configures again, so the script runs only if the list of sources or a file that it read has changed.
-  set(directory "${CMAKE_BINARY_DIR}/unity/${target}")
+  set(directory "${CMAKE_BINARY_DIR}/unity/${target}${TEKIL_SOURCE_GROUP}")
   file(CONFIGURE OUTPUT "${directory}/sources" CONTENT "${ARGN}")
   set(inputs "")
   if(EXISTS "${directory}/inputs")
@@ -116,16 +118,27 @@ function(tekil_sources target)
   set_source_files_properties(${units} PROPERTIES SKIP_AUTOGEN ON
     COMPILE_OPTIONS $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   target_sources(${target} PRIVATE ${units})
+  set(TEKIL_UNITS ${units} PARENT_SCOPE)
 endfunction()
 
-# tekil_room(<target> <folder> [libraries…] [PAGES <folder>…]): a folder is a library; every .cpp in it and below it belongs to it.
-# So do those of PAGES: folders that only the first may include.
+# tekil_room(<target> <folder> [libraries…] [OPTIMIZED <folder>] [PAGES <folder>…]): a folder is a library; every .cpp in it and
+# below it belongs to it. So do those of PAGES: folders that only the first may include.
+# tekil_optimize_less leaves out the subfolder OPTIMIZED, whose code handles millions of rows.
 function(tekil_room target folder)
-  cmake_parse_arguments(PARSE_ARGV 2 arg "" "" PAGES)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" OPTIMIZED PAGES)
   set(patterns ${folder} ${arg_PAGES})
   list(TRANSFORM patterns REPLACE ".+" "${CMAKE_SOURCE_DIR}/\\0/*.cpp")
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
   add_library(${target} STATIC)
+  if(arg_OPTIMIZED AND TEKIL_QUICK_BUILD)
+    file(GLOB_RECURSE optimized "${CMAKE_SOURCE_DIR}/${arg_OPTIMIZED}/*.cpp")
+    list(REMOVE_ITEM sources ${optimized})
+    block()
+      set(TEKIL_SOURCE_GROUP _optimized)
+      tekil_sources(${target} ${optimized})
+      set_property(SOURCE ${optimized} ${TEKIL_UNITS} APPEND PROPERTY COMPILE_OPTIONS -O2)
+    endblock()
+  endif()
   tekil_sources(${target} ${sources})
   target_link_libraries(${target} PUBLIC tekil_options ${arg_UNPARSED_ARGUMENTS})
   if(TEKIL_PRECOMPILED)

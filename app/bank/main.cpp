@@ -1,7 +1,7 @@
 // tekil-bank: the simulated provider as a program of its own.
+#include "app/sandbox/bank.h"
 #include "core/base/json.h"
 #include "core/http/loop.h"
-#include "core/sandbox/bank.h"
 
 #include <CLI/CLI.hpp>
 #include <spdlog/sinks/stdout_color_sinks.h>

@@ -3,10 +3,10 @@
 #include "app/bench/with_ui/console.h"
 #include "app/bench/with_ui/export.h"
 #endif
-#include "core/bench/bench.h"
-#include "core/bench/interrupt.h"
-#include "core/bench/machine.h"
-#include "core/operations/step_workers.h"
+#include "app/bench/measurements/bench.h"
+#include "app/bench/measurements/interrupt.h"
+#include "app/bench/measurements/machine.h"
+#include "core/payments/pipeline/step_workers.h"
 #include "tekil_version.h"
 
 #include <CLI/CLI.hpp>

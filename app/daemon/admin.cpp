@@ -1,17 +1,17 @@
 #include "app/daemon/admin_support.h"
 #include "app/daemon/setup_support.h"
 
-#include "core/audit/store.h"
+#include "core/admin/audit/store.h"
+#include "core/admin/setup/account_grants.h"
+#include "core/admin/setup/accounts.h"
+#include "core/admin/setup/merchant_store.h"
+#include "core/admin/setup/operators.h"
 #include "core/base/duration.h"
 #include "core/base/json.h"
 #include "core/base/money.h"
-#include "core/ledger/accounts.h"
-#include "core/payments/merchant_store.h"
-#include "core/people/operators.h"
 #include "core/providers/adapters.h"
 #include "core/providers/provider_store.h"
-#include "core/reconciliation/profile_store.h"
-#include "core/setup/account_grants.h"
+#include "core/reconciliation/import/profile_store.h"
 
 #include <cstdio>
 #include <filesystem>

@@ -1,8 +1,8 @@
 // tekild audit …: the audit log outside the database.
 #include "app/daemon/commands.h"
 
-#include "core/audit/export.h"
-#include "core/audit/sealer.h"
+#include "core/admin/audit/export.h"
+#include "core/admin/audit/sealer.h"
 #include "core/base/json.h"
 
 #include <cstdio>

@@ -1,7 +1,7 @@
 // tekild audit countersign.
 #include "app/daemon/admin_support.h"
 
-#include "core/audit/countersign.h"
+#include "core/admin/audit/countersign.h"
 #include "core/base/json.h"
 
 namespace tekil::daemon {

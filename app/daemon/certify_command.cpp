@@ -1,9 +1,9 @@
 // tekild admin provider certify.
 #include "app/daemon/admin_support.h"
 #include "app/daemon/setup_commands.h"
-#include "core/audit/store.h"
+#include "core/admin/audit/store.h"
+#include "core/admin/certification/sandbox_account.h"
 #include "core/base/duration.h"
-#include "core/certify/sandbox_account.h"
 #include "core/providers/provider_registry.h"
 #include "core/providers/provider_store.h"
 

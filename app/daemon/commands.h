@@ -4,7 +4,7 @@
 #include "app/daemon/provider_access.h"
 #include "app/daemon/target.h"
 #include "core/engine/intervals.h"
-#include "core/messages/proxy.h"
+#include "core/payments/outbox/proxy.h"
 
 #include <chrono>
 #include <cstdint>

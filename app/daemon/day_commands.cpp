@@ -3,8 +3,8 @@
 #include "app/daemon/setup_commands.h"
 #include "app/daemon/setup_support.h"
 
+#include "core/admin/setup/days.h"
 #include "core/base/json.h"
-#include "core/ledger/days.h"
 
 #include <CLI/CLI.hpp>
 

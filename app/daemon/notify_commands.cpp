@@ -2,8 +2,8 @@
 #include "app/daemon/admin_support.h"
 #include "app/daemon/setup_commands.h"
 #include "app/daemon/setup_support.h"
+#include "core/admin/notifications/notifier.h"
 #include "core/base/channel_secret.h"
-#include "core/notifications/notifier.h"
 
 #include <CLI/CLI.hpp>
 

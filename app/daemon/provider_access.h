@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/daemon/target.h"
-#include "core/setup/changes.h"
+#include "core/admin/setup/changes.h"
 
 namespace CLI { // NOLINT(readability-identifier-naming): CLI11's namespace
 class App;

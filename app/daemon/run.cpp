@@ -1,13 +1,13 @@
 #include "app/daemon/commands.h"
 
+#include "app/sandbox/demo.h"
+#include "core/admin/workspace/engine_lock.h"
+#include "core/admin/workspace/server_keeper.h"
 #include "core/base/fault.h"
 #include "core/base/json.h"
 #include "core/engine/engine.h"
-#include "core/messages/brokers.h"
-#include "core/recovery/left_behind.h"
-#include "core/sandbox/demo.h"
-#include "core/workspace/engine_lock.h"
-#include "core/workspace/server_keeper.h"
+#include "core/payments/outbox/brokers.h"
+#include "core/payments/recovery/left_behind.h"
 #include "tekil_version.h"
 
 #include <fcntl.h>

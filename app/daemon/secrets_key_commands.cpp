@@ -1,10 +1,10 @@
 // tekild admin secrets-key.
 #include "app/daemon/admin_support.h"
 #include "app/daemon/setup_commands.h"
-#include "core/audit/store.h"
+#include "core/admin/audit/store.h"
+#include "core/admin/secrets/secret_store.h"
+#include "core/admin/workspace/engine_lock.h"
 #include "core/base/json.h"
-#include "core/secrets/secret_store.h"
-#include "core/workspace/engine_lock.h"
 
 #include <CLI/CLI.hpp>
 #include <spdlog/fmt/fmt.h>

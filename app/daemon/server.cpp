@@ -1,13 +1,13 @@
 // tekild server restored: makes a restored PostgreSQL server safe to use.
 #include "app/daemon/commands.h"
 
-#include "core/audit/store.h"
+#include "core/admin/audit/store.h"
+#include "core/admin/setup/connection_access.h"
+#include "core/admin/setup/operators.h"
 #include "core/base/json.h"
 #include "core/db/preflight.h"
-#include "core/people/operators.h"
-#include "core/recovery/left_behind.h"
-#include "core/recovery/outgoing_pause.h"
-#include "core/setup/connection_access.h"
+#include "core/payments/recovery/left_behind.h"
+#include "core/payments/recovery/outgoing_pause.h"
 
 #include <unistd.h>
 

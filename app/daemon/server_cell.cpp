@@ -1,7 +1,7 @@
 // tekild server cell: names the database's cell, or prints its name.
 #include "app/daemon/admin_support.h"
 
-#include "core/audit/store.h"
+#include "core/admin/audit/store.h"
 #include "core/base/json.h"
 #include "core/db/cell.h"
 

@@ -2,8 +2,8 @@
 #include "app/daemon/commands.h"
 
 #include "app/daemon/setup_support.h"
+#include "core/admin/setup/server_init.h"
 #include "core/base/json.h"
-#include "core/setup/server_init.h"
 
 #include <cstdio>
 

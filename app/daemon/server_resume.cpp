@@ -1,9 +1,9 @@
 // tekild server resume: ends the pause of withdrawals and refunds that follows a restore.
 #include "app/daemon/admin_support.h"
 
-#include "core/audit/store.h"
+#include "core/admin/audit/store.h"
 #include "core/base/json.h"
-#include "core/recovery/outgoing_pause.h"
+#include "core/payments/recovery/outgoing_pause.h"
 
 namespace tekil::daemon {
 

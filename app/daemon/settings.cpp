@@ -3,7 +3,7 @@
 #include "core/base/conninfo_check.h"
 #include "core/base/duration.h"
 #include "core/engine/roles.h"
-#include "core/operations/step_workers.h"
+#include "core/payments/pipeline/step_workers.h"
 
 #include <CLI/CLI.hpp>
 

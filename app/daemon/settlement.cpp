@@ -2,11 +2,11 @@
 
 #include "core/base/json.h"
 #include "core/db/preflight.h"
-#include "core/reconciliation/file_effects.h"
-#include "core/reconciliation/file_reading.h"
-#include "core/reconciliation/profile_store.h"
-#include "core/reconciliation/progress_text.h"
-#include "core/reconciliation/settlement_import.h"
+#include "core/reconciliation/import/file_effects.h"
+#include "core/reconciliation/import/profile_store.h"
+#include "core/reconciliation/import/progress_text.h"
+#include "core/reconciliation/import/settlement_import.h"
+#include "core/reconciliation/readers/common/file_reading.h"
 
 #include <fcntl.h>
 #include <spdlog/spdlog.h>

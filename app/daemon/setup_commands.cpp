@@ -3,13 +3,13 @@
 #include "app/daemon/admin_support.h"
 #include "app/daemon/delivery_commands.h"
 #include "app/daemon/setup_support.h"
+#include "core/admin/setup/account_grants.h"
+#include "core/admin/setup/operators.h"
 #include "core/base/api_key.h"
 #include "core/base/digest.h"
 #include "core/base/duration.h"
 #include "core/base/password.h"
 #include "core/db/cell.h"
-#include "core/people/operators.h"
-#include "core/setup/account_grants.h"
 
 #include <CLI/CLI.hpp>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/daemon/target.h"
-#include "core/messages/proxy.h"
+#include "core/payments/outbox/proxy.h"
 
 #include <functional>
 

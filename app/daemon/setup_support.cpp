@@ -1,7 +1,7 @@
 #include "app/daemon/setup_support.h"
 
 #include "app/daemon/admin_support.h"
-#include "core/secrets/secret_store.h"
+#include "core/admin/secrets/secret_store.h"
 
 #include <spdlog/spdlog.h>
 

@@ -1,8 +1,8 @@
-// Shared by the admin commands that go through core/setup.
+// Shared by the admin commands that go through core/admin/setup.
 #pragma once
 
 #include "app/daemon/target.h"
-#include "core/setup/changes.h"
+#include "core/admin/setup/changes.h"
 
 #include <functional>
 

@@ -2,9 +2,9 @@
 #include "app/daemon/admin_support.h"
 #include "app/daemon/setup_commands.h"
 
+#include "core/admin/setup/storage.h"
 #include "core/base/duration.h"
 #include "core/base/json.h"
-#include "core/setup/storage.h"
 
 #include <CLI/CLI.hpp>
 

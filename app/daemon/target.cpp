@@ -1,7 +1,7 @@
 #include "app/daemon/target.h"
 
+#include "core/admin/workspace/workspace_files.h"
 #include "core/db/preflight.h"
-#include "core/workspace/workspace_files.h"
 
 #include <spdlog/spdlog.h>
 

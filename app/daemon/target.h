@@ -1,8 +1,8 @@
 // What a command works on: a local workspace, or a database named by its conninfo.
 #pragma once
 
-#include "core/workspace/secrets_key.h"
-#include "core/workspace/workspace.h"
+#include "core/admin/workspace/secrets_key.h"
+#include "core/admin/workspace/workspace.h"
 
 #include <cstdint>
 #include <optional>

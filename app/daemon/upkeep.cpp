@@ -1,11 +1,11 @@
 #include "app/daemon/commands.h"
 
-#include "core/audit/store.h"
+#include "core/admin/audit/store.h"
+#include "core/admin/setup/account_grants.h"
+#include "core/admin/setup/accounts.h"
+#include "core/admin/setup/connection_access.h"
 #include "core/base/json.h"
 #include "core/db/compatibility.h"
-#include "core/ledger/accounts.h"
-#include "core/setup/account_grants.h"
-#include "core/setup/connection_access.h"
 
 #include <cstdio>
 #include <fstream>

@@ -3,9 +3,9 @@
 #include "app/daemon/setup_support.h"
 #include "core/base/duration.h"
 #include "core/base/json.h"
-#include "core/messages/webhook_client.h"
-#include "core/messages/webhook_endpoints.h"
-#include "core/url/url.h"
+#include "core/http/url/url.h"
+#include "core/payments/outbox/webhook_client.h"
+#include "core/payments/outbox/webhook_endpoints.h"
 
 namespace tekil::daemon {
 

@@ -1,12 +1,12 @@
 // tekild workspace …: looks after a local workspace.
 #include "app/daemon/commands.h"
 
-#include "core/audit/store.h"
+#include "core/admin/audit/store.h"
+#include "core/admin/setup/accounts.h"
+#include "core/admin/setup/operators.h"
 #include "core/base/json.h"
-#include "core/ledger/accounts.h"
-#include "core/people/operators.h"
-#include "core/recovery/left_behind.h"
-#include "core/recovery/outgoing_pause.h"
+#include "core/payments/recovery/left_behind.h"
+#include "core/payments/recovery/outgoing_pause.h"
 #include "tekil_version.h"
 
 #include <unistd.h>

@@ -1,10 +1,10 @@
 // tekild workspace upgrade: moves a workspace to a newer PostgreSQL.
 #include "app/daemon/admin_support.h"
 
-#include "core/audit/store.h"
+#include "core/admin/audit/store.h"
+#include "core/admin/setup/operators.h"
 #include "core/base/json.h"
-#include "core/people/operators.h"
-#include "core/recovery/left_behind.h"
+#include "core/payments/recovery/left_behind.h"
 
 namespace tekil::daemon {
 

@@ -1,14 +1,14 @@
 // The engine of one process: its HTTP doors, its database threads and the life of payments between them.
 #pragma once
 
-#include "core/audit/files.h"
+#include "core/admin/audit/files.h"
 #include "core/base/result.h"
 #include "core/base/sealed_box.h"
 #include "core/base/uuid.h"
-#include "core/cache/redis_address.h"
 #include "core/engine/intervals.h"
 #include "core/http/tls.h"
-#include "core/messages/proxy.h"
+#include "core/payments/cache/redis_address.h"
+#include "core/payments/outbox/proxy.h"
 
 #include <chrono>
 #include <cstdint>

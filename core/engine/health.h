@@ -1,7 +1,7 @@
 // Finds the problems that only an engine can see, before they stop payments. Each is logged and becomes an alarm.
 #pragma once
 
-#include "core/audit/sealer.h"
+#include "core/admin/audit/sealer.h"
 #include "core/metrics/registry.h"
 
 #include <atomic>

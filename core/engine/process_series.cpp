@@ -1,6 +1,6 @@
 #include "core/engine/process_series.h"
 
-#include "core/operations/provider_load.h"
+#include "core/payments/pipeline/provider_load.h"
 
 namespace tekil::engine {
 

@@ -1,7 +1,7 @@
 // Copies the counts that an engine's parts keep for themselves into the registry, at each scrape.
 #pragma once
 
-#include "core/api/merchant_api.h"
+#include "core/payments/api/merchant_api.h"
 
 namespace tekil::engine {
 

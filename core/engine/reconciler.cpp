@@ -1,7 +1,7 @@
 #include "core/engine/reconciler.h"
 
-#include "core/reconciliation/import_transaction.h"
-#include "core/reconciliation/settlement_import.h"
+#include "core/reconciliation/import/import_transaction.h"
+#include "core/reconciliation/import/settlement_import.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>

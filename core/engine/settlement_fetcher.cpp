@@ -1,6 +1,6 @@
 #include "core/engine/settlement_fetcher.h"
 
-#include "core/reconciliation/settlement_import.h"
+#include "core/reconciliation/import/settlement_import.h"
 
 #include <spdlog/spdlog.h>
 

@@ -1,10 +1,10 @@
 // Fetches providers' settlement data when it is due (role reconcile). A lease gives each step to one engine.
 #pragma once
 
-#include "core/fetch/fetch_step.h"
 #include "core/jobs/connection_pool.h"
 #include "core/jobs/periodic_task.h"
 #include "core/providers/provider_registry.h"
+#include "core/reconciliation/fetch/fetch_step.h"
 
 namespace tekil::engine {
 

@@ -1,7 +1,7 @@
 #include "core/engine/settlement_folders.h"
 
-#include "core/reconciliation/profile_store.h"
-#include "core/reconciliation/settlement_import.h"
+#include "core/reconciliation/import/profile_store.h"
+#include "core/reconciliation/import/settlement_import.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>

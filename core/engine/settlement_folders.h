@@ -4,7 +4,7 @@
 
 #include "core/jobs/connection_pool.h"
 #include "core/jobs/periodic_task.h"
-#include "core/reconciliation/watched_folder.h"
+#include "core/reconciliation/import/watched_folder.h"
 
 #include <map>
 

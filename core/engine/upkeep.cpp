@@ -1,7 +1,7 @@
 #include "core/engine/upkeep.h"
 
+#include "core/admin/setup/accounts.h"
 #include "core/jobs/backend_priority.h"
-#include "core/ledger/accounts.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>

@@ -5,8 +5,8 @@
 #include "core/base/digest.h"
 #include "core/base/fault.h"
 #include "core/http/client_tls.h"
+#include "core/http/url/url.h"
 #include "core/http/wire.h"
-#include "core/url/url.h"
 
 #include <boost/asio/connect.hpp>
 #include <boost/asio/dispatch.hpp>

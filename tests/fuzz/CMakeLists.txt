@@ -12,17 +12,16 @@ pkg_check_modules(CURL REQUIRED IMPORTED_TARGET libcurl)
 
 set(fuzz_sources
   core/base/check.cpp core/base/currency.cpp core/base/digest.cpp core/base/error_code.cpp core/base/json.cpp
-  core/base/money.cpp core/base/uuid.cpp core/base/clock.cpp core/base/digest_stream.cpp
-  core/http/message.cpp core/http/problem.cpp core/http/request_reader.cpp
-  core/http/content_type.cpp core/api/idempotency_key.cpp core/api/prefer.cpp core/payments/request.cpp
-  core/providers/answer_rules.cpp core/providers/backoff_rules.cpp core/providers/adapters.cpp
-  core/providers/error_rules.cpp core/providers/event_signature.cpp core/payments/request_members.cpp
-  core/providers/engine_address.cpp core/providers/error_message.cpp core/providers/page_options.cpp
-  core/payments/checkout_members.cpp core/payments/stage_members.cpp core/payments/metadata.cpp core/url/url.cpp)
+  core/base/money.cpp core/base/uuid.cpp core/base/clock.cpp core/base/digest_stream.cpp core/http/message.cpp
+  core/http/problem.cpp core/http/request_reader.cpp core/http/content_type.cpp core/payments/api/idempotency_key.cpp
+  core/payments/api/prefer.cpp core/payments/requests/request.cpp core/providers/answer_rules.cpp
+  core/providers/backoff_rules.cpp core/providers/adapters.cpp core/providers/error_rules.cpp
+  core/providers/event_signature.cpp core/payments/requests/request_members.cpp core/providers/engine_address.cpp
+  core/providers/error_message.cpp core/providers/page_options.cpp core/payments/requests/checkout_members.cpp
+  core/payments/requests/stage_members.cpp core/payments/requests/metadata.cpp core/http/url/url.cpp)
 file(GLOB adapter_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/core/providers/*/*.cpp")
 file(GLOB_RECURSE settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
-  "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp")
-list(FILTER settlement_sources EXCLUDE REGEX "settlement_import|file_effects|import_transaction|import_pace|line_batch|line_identity|profile_store|schema27_imports|upload_jobs|mapping_jobs|progress_text|row_confirmation|converted_rows") # what needs a database
+  "${CMAKE_SOURCE_DIR}/core/reconciliation/readers/*.cpp")
 list(APPEND fuzz_sources ${settlement_sources} ${adapter_sources})
 list(TRANSFORM fuzz_sources PREPEND "${CMAKE_SOURCE_DIR}/")
 

@@ -1,11 +1,11 @@
 // Bytes as a socket gives them → requests → key, preference, body → canonical hash. The way in, without network or
 // database.
-#include "core/api/idempotency_key.h"
-#include "core/api/prefer.h"
 #include "core/base/json.h"
 #include "core/http/content_type.h"
 #include "core/http/request_reader.h"
-#include "core/payments/request.h"
+#include "core/payments/api/idempotency_key.h"
+#include "core/payments/api/prefer.h"
+#include "core/payments/requests/request.h"
 #include "tests/fuzz/property.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // The header Idempotency-Key: what is a key, and that its quoted and its bare form are one.
-#include "core/api/idempotency_key.h"
+#include "core/payments/api/idempotency_key.h"
 #include "tests/fuzz/property.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // A file as it comes: gzip, zip or plain, sniffed, read, proved and told as JSON.
 #include "core/base/json.h"
-#include "core/reconciliation/file_reading.h"
+#include "core/reconciliation/readers/common/file_reading.h"
 #include "tests/fuzz/property.h"
 
 #include <cstdint>

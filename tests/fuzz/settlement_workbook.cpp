@@ -1,7 +1,7 @@
 // The XML of a workbook. The input is a list of parts, separated by form feeds: the sheet, the shared strings, the
 // styles, the workbook and its relationships. They are packed here, so that a mutation passes the zip checksums.
 #include "core/base/json.h"
-#include "core/reconciliation/file_reading.h"
+#include "core/reconciliation/readers/common/file_reading.h"
 #include "tests/fuzz/property.h"
 #include "tests/support/workbook_bytes.h"
 

@@ -1,4 +1,5 @@
 """Who may include whom. The arrows are those of core/CMakeLists.txt and ui/CMakeLists.txt; app alone sees both sides."""
+import os
 import re
 
 from tree import ROOT, code_of, exists, files, finish, line_of, read
@@ -7,10 +8,13 @@ INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*(?:"([^"\n]+)"|<([^>\n]+)>)', 
 QT_MODULES = re.compile(r"Qt(Charts|Concurrent|Core|DBus|Gui|Network|OpenGL|PrintSupport|Sql|Svg|Test|Widgets|Xml)(/Qt\w+)?")
 MAX_BEAST_FILES = 6
 # Generated headers, and who may see them; None is everybody.
-GENERATED = {"sql_queries.h": "core", "sql_schema.h": "core", "sql_bench.h": "core", "sql_demo.h": "core", "sql_console.h": "ui",
-             "openapi_json.h": "core", "settlement_profiles.h": "core", "schema27_profiles.h": "core", "tekil_version.h": None}
+GENERATED = {"sql_queries.h": ("core/", "app/sandbox/", "app/bench/"), "sql_schema.h": ("core/",),
+             "sql_bench.h": ("app/bench/",), "sql_demo.h": ("app/sandbox/",), "sql_console.h": ("ui/",),
+             "openapi_json.h": ("core/",), "settlement_profiles.h": ("core/",), "schema27_profiles.h": ("core/",),
+             "tekil_version.h": None}
 # core/ is free of Qt, except where it may serve behind a reader.
-QT_IN_CORE = ("core/reconciliation",)
+QT_IN_CORE = ("core/reconciliation/readers/", "core/reconciliation/import/")
+WITHOUT_QT = ("core/", "app/daemon/", "app/bank/", "app/sandbox/", "app/bench/measurements/")
 
 
 def rooms(path: str, command: str) -> dict:
@@ -58,19 +62,22 @@ def allowed(path: str, included: str, arrows: dict) -> bool:
     if included in GENERATED and GENERATED[included] is None:
         return True
     if included in GENERATED:
-        return GENERATED[included] == top and folder not in ("core/base", "core/http") or top == "tests"
+        return path.startswith(GENERATED[included]) and folder not in ("core/base", "core/http") or top == "tests"
     if top in ("core", "ui"):
         return target in arrows.get(folder, {folder})
     if top == "app":
-        return target == folder or target.startswith(("core/", "ui/"))
+        if path.startswith(("app/sandbox/", "app/bench/measurements/")):
+            return included.startswith(("core/", os.path.dirname(path) + "/", "app/sandbox/"))
+        return target in (folder, "app/sandbox") or target.startswith(("core/", "ui/"))
     if target in ("tests/support", folder):
         return True
     if path.startswith(("tests/ui/first_run/", "tests/ui/engine/", "tests/ui/walk/")) and target == "app/console":
         return True
     if folder == "tests/support":
-        return target in ("core/base", "core/process") or path.startswith("tests/support/ui_") and target.startswith("ui/") \
-            or path.startswith("tests/support/template/") and target in ("core/db", "core/workspace")
-    return target == "core/base" or target.startswith("ui/" if folder == "tests/ui" else "core/")
+        return target == "core/base" or path.startswith("tests/support/ui_") and target.startswith("ui/") \
+            or path.startswith("tests/support/template/") and target in ("core/db", "core/admin")
+    return target == "core/base" or included.startswith(
+        "ui/" if folder == "tests/ui" else ("core/", "app/sandbox/", "app/bench/measurements/"))
 
 
 def check_includes(path: str, text: str, arrows: dict) -> None:
@@ -88,8 +95,8 @@ def check_includes(path: str, text: str, arrows: dict) -> None:
             problems.append((path, line, "light-headers", "no header includes <%s>" % system))
         elif system and is_header and QT_MODULES.fullmatch(system):
             problems.append((path, line, "light-headers", "<%s> is a whole module; include the class" % system))
-        elif system and re.match(r"Q[A-Zt]", system) and path.startswith(("core/", "app/daemon/", "app/bank/")) \
-                and (is_header or folder_of(path) not in QT_IN_CORE):
+        elif system and re.match(r"Q[A-Zt]", system) and path.startswith(WITHOUT_QT) \
+                and (is_header or not path.startswith(QT_IN_CORE)):
             problems.append((path, line, "no-qt", "the engine's side is free of Qt: <%s>" % system))
 
 
@@ -98,7 +105,7 @@ def check_links() -> None:
         text = re.sub(r"#[^\n]*", "", read(path))
         for m in re.finditer(r"\w+\([^)]*\)", text):
             ui = re.search(r"\btekil_(ui\w*|widgets|shell)\b", m[0])
-            core = re.search(r"\btekil_(core|engine|payments|ledger|people|providers|http|db|sandbox)\b", m[0])
+            core = re.search(r"\btekil_(core|engine|payments|reconciliation|admin|providers|http|db|sandbox)\b", m[0])
             if ui and core:
                 problems.append((path, line_of(text, m.start()), "links", "only app links %s with %s" % (ui[0], core[0])))
 

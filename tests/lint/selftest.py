@@ -13,7 +13,7 @@ tekil_room(tekil_payments core/payments tekil_db tekil_http)
 UI = "tekil_room(tekil_widgets ui/widgets tekil_base)\ntekil_room(tekil_shell ui/shell tekil_widgets)\n"
 BEASTS = {"core/http/b%d.cpp" % i: "#include <boost/beast/http.hpp>\n" for i in range(7)}
 
-CATALOG, SENTENCES = "core/reconciliation/reason_catalog.h", "ui/reconciliation/files/reason_sentences.cpp"
+CATALOG, SENTENCES = "core/reconciliation/readers/common/reason_catalog.h", "ui/reconciliation/files/reason_sentences.cpp"
 TURKISH = "resources/translations/tekil_tr.ts"
 MESSAGE = "<TS><message><source>%s</source><translation%s>%s</translation></message></TS>"
 

@@ -4,7 +4,7 @@ from xml.etree import ElementTree
 
 from tree import exists, finish, line_of, read
 
-CATALOG = "core/reconciliation/reason_catalog.h"
+CATALOG = "core/reconciliation/readers/common/reason_catalog.h"
 SENTENCES = "ui/reconciliation/files/reason_sentences.cpp"
 TURKISH = "resources/translations/tekil_tr.ts"
 ENTRY = re.compile(r'\{"(\w+)",\s*(?:QT_TRANSLATE_NOOP\(\s*"Reasons",\s*)?((?:"(?:\\.|[^"\\])*"\s*)+)')

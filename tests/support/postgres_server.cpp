@@ -1,6 +1,6 @@
 #include "tests/support/postgres_server.h"
 
-#include "core/process/postgres_heap.h"
+#include "core/base/process/postgres_heap.h"
 #include "tests/support/paths.h"
 #include "tests/support/scratch.h"
 

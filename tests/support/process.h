@@ -1,7 +1,7 @@
 // A program that a test runs: its lines, its end, and ways to disturb it.
 #pragma once
 
-#include "core/process/child.h"
+#include "core/base/process/child.h"
 
 namespace tekil::test {
 

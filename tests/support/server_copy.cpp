@@ -1,6 +1,6 @@
 #include "tests/support/server_copy.h"
 
-#include "core/process/postgres_heap.h"
+#include "core/base/process/postgres_heap.h"
 #include "tests/support/paths.h"
 #include "tests/support/sql_pool.h"
 

@@ -1,7 +1,7 @@
 #include "app/bench/with_ui/console.h"
 
-#include "core/bench/desk_place.h"
-#include "core/bench/load.h"
+#include "app/bench/measurements/desk_place.h"
+#include "app/bench/measurements/load.h"
 #include "ui/bench/desk_run.h"
 #include "ui/db/worker.h"
 #include "ui/payments/payments_page.h"

@@ -1,7 +1,7 @@
 // The window over a large workspace: how long a person waits for it. Built only together with the console.
 #pragma once
 
-#include "core/bench/bench.h"
+#include "app/bench/measurements/bench.h"
 
 namespace tekil::bench {
 

@@ -1,6 +1,6 @@
 #include "app/bench/with_ui/export.h"
 
-#include "core/bench/desk_place.h"
+#include "app/bench/measurements/desk_place.h"
 #include "ui/bench/export_run.h"
 #include "ui/db/worker.h"
 

@@ -1,7 +1,7 @@
 // The memory that an export of all payments needs, against one of 10,000. Built only together with the console.
 #pragma once
 
-#include "core/bench/bench.h"
+#include "app/bench/measurements/bench.h"
 
 namespace tekil::bench {
 

@@ -2,10 +2,10 @@
 #include "app/console/engine/console_engine.h"
 
 #include "app/console/engine/workspace_settings.h"
+#include "core/admin/setup/changes.h"
+#include "core/admin/workspace/secrets_key.h"
 #include "core/engine/roles.h"
-#include "core/recovery/left_behind.h"
-#include "core/setup/changes.h"
-#include "core/workspace/secrets_key.h"
+#include "core/payments/recovery/left_behind.h"
 #include "tekil_version.h"
 
 #include <QJsonDocument>

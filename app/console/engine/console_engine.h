@@ -2,11 +2,11 @@
 #pragma once
 
 #include "app/console/engine/local_sandbox.h"
+#include "app/sandbox/demo.h"
+#include "core/admin/workspace/engine_lock.h"
+#include "core/admin/workspace/server_keeper.h"
+#include "core/admin/workspace/workspace.h"
 #include "core/engine/engine.h"
-#include "core/sandbox/demo.h"
-#include "core/workspace/engine_lock.h"
-#include "core/workspace/server_keeper.h"
-#include "core/workspace/workspace.h"
 #include "ui/shell/embedded_engine.h"
 
 #include <QPointer>

@@ -1,7 +1,7 @@
 #include "app/console/engine/local_sandbox.h"
 
+#include "core/admin/setup/changes.h"
 #include "core/http/client.h"
-#include "core/setup/changes.h"
 
 #include <future>
 

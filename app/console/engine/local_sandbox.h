@@ -1,8 +1,8 @@
 // What the guided setup offers for trying Tekil: a simulated bank inside the console, and a test payment.
 #pragma once
 
+#include "app/sandbox/bank.h"
 #include "core/db/connection.h"
-#include "core/sandbox/bank.h"
 #include "ui/shell/embedded_engine.h"
 
 namespace tekil::console {

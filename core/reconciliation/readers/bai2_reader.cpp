@@ -1,9 +1,9 @@
 // BAI2 balance reports: file, group, account and detail records, continuations, control totals and counts.
-#include "core/reconciliation/date_rules.h"
-#include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/common/date_rules.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/reasons.h"
+#include "core/reconciliation/readers/common/text_lines.h"
 #include "core/reconciliation/readers/reader.h"
-#include "core/reconciliation/reasons.h"
-#include "core/reconciliation/text_lines.h"
 
 #include <algorithm>
 #include <array>

@@ -1,9 +1,9 @@
 // What is gathered of a camt message while its XML streams by: statement, balances, one entry at a time.
 #pragma once
 
-#include "core/reconciliation/proof.h"
+#include "core/reconciliation/readers/common/proof.h"
+#include "core/reconciliation/readers/common/settlement_line.h"
 #include "core/reconciliation/readers/day_balance.h"
-#include "core/reconciliation/settlement_line.h"
 
 #include <map>
 #include <string>

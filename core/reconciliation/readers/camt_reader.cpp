@@ -1,9 +1,9 @@
 // ISO 20022 camt.052, .053 and .054, read as a stream by local names. A DTD is refused; nothing is fetched or expanded.
 #include "core/reconciliation/readers/camt_message.h"
+#include "core/reconciliation/readers/common/reasons.h"
+#include "core/reconciliation/readers/common/text_lines.h"
 #include "core/reconciliation/readers/raw_span.h"
 #include "core/reconciliation/readers/reader.h"
-#include "core/reconciliation/reasons.h"
-#include "core/reconciliation/text_lines.h"
 
 #include <QXmlStreamReader>
 

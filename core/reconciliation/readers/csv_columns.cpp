@@ -1,8 +1,8 @@
 #include "core/reconciliation/readers/csv_columns.h"
 
-#include "core/reconciliation/folded_text.h"
-#include "core/reconciliation/reasons.h"
-#include "core/reconciliation/vocabulary.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/reasons.h"
+#include "core/reconciliation/readers/common/vocabulary.h"
 
 #include <algorithm>
 

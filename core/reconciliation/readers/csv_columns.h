@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/reason.h"
-#include "core/reconciliation/profile.h"
+#include "core/reconciliation/readers/common/profile.h"
 
 #include <array>
 #include <string>

@@ -1,8 +1,8 @@
 #include "core/reconciliation/readers/csv_mapping.h"
 
-#include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/reasons.h"
 #include "core/reconciliation/readers/entry_columns.h"
-#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 

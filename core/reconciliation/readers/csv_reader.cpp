@@ -1,5 +1,6 @@
 // CSV by a profile: sorts each record into title, header, control record or line.
-#include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/reasons.h"
 #include "core/reconciliation/readers/csv_mapping.h"
 #include "core/reconciliation/readers/entry_columns.h"
 #include "core/reconciliation/readers/header_search.h"
@@ -8,7 +9,6 @@
 #include "core/reconciliation/readers/table_totals.h"
 #include "core/reconciliation/readers/title_rows.h"
 #include "core/reconciliation/readers/unmapped_columns.h"
-#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 

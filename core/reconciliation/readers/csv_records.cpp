@@ -1,7 +1,7 @@
 #include "core/reconciliation/readers/csv_records.h"
 
+#include "core/reconciliation/readers/common/reasons.h"
 #include "core/reconciliation/readers/reader.h"
-#include "core/reconciliation/reasons.h"
 
 namespace tekil::reconciliation {
 

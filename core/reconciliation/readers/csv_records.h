@@ -3,7 +3,7 @@
 
 #include "core/base/reason.h"
 #include "core/base/result.h"
-#include "core/reconciliation/text_lines.h"
+#include "core/reconciliation/readers/common/text_lines.h"
 
 #include <cstdint>
 #include <string>

@@ -2,8 +2,8 @@
 // have changed the format, the order of day and month in "3/9/2026" must follow from another date of the file.
 #pragma once
 
-#include "core/reconciliation/profile.h"
 #include "core/reconciliation/readers/ambiguity.h"
+#include "core/reconciliation/readers/common/profile.h"
 
 namespace tekil::reconciliation {
 

@@ -1,7 +1,7 @@
 // The running balance of a bank statement that declares only its opening balance.
 #pragma once
 
-#include "core/reconciliation/settlement_line.h"
+#include "core/reconciliation/readers/common/settlement_line.h"
 
 namespace tekil::reconciliation {
 

@@ -1,7 +1,7 @@
 #include "core/reconciliation/readers/entry_columns.h"
 
-#include "core/reconciliation/folded_text.h"
-#include "core/reconciliation/vocabulary.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/vocabulary.h"
 
 #include <algorithm>
 #include <iterator>

@@ -1,6 +1,6 @@
 #include "core/reconciliation/readers/header_search.h"
 
-#include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/common/folded_text.h"
 
 namespace tekil::reconciliation {
 

@@ -2,8 +2,8 @@
 // that only one decimal separator can read decides for the whole file. No cell is judged on its own.
 #pragma once
 
-#include "core/reconciliation/profile.h"
 #include "core/reconciliation/readers/ambiguity.h"
+#include "core/reconciliation/readers/common/profile.h"
 
 namespace tekil::reconciliation {
 

@@ -2,9 +2,9 @@
 // Each record of the file is given exactly once: as a line, as skipped or as rejected. Memory is bounded by one record.
 #pragma once
 
-#include "core/reconciliation/profile.h"
-#include "core/reconciliation/proof.h"
-#include "core/reconciliation/settlement_line.h"
+#include "core/reconciliation/readers/common/profile.h"
+#include "core/reconciliation/readers/common/proof.h"
+#include "core/reconciliation/readers/common/settlement_line.h"
 
 #include <memory>
 #include <string_view>

@@ -1,7 +1,7 @@
 #include "core/reconciliation/readers/row_amounts.h"
 
-#include "core/reconciliation/folded_text.h"
-#include "core/reconciliation/reasons.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/reasons.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "core/reconciliation/readers/running_balance.h"
 
-#include "core/reconciliation/reasons.h"
+#include "core/reconciliation/readers/common/reasons.h"
 
 namespace tekil::reconciliation {
 

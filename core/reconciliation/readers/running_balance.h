@@ -1,7 +1,7 @@
 // Checks that each balance follows from its neighbour and the rows between them, oldest or newest row first.
 #pragma once
 
-#include "core/reconciliation/proof.h"
+#include "core/reconciliation/readers/common/proof.h"
 #include "core/reconciliation/readers/daily_balances.h"
 
 namespace tekil::reconciliation {

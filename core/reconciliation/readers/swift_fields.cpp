@@ -1,9 +1,9 @@
 #include "core/reconciliation/readers/swift_fields.h"
 
-#include "core/reconciliation/date_rules.h"
-#include "core/reconciliation/folded_text.h"
-#include "core/reconciliation/number_rules.h"
-#include "core/reconciliation/reasons.h"
+#include "core/reconciliation/readers/common/date_rules.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/number_rules.h"
+#include "core/reconciliation/readers/common/reasons.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,7 +1,7 @@
 // The fields of MT940 and MT942 that hold money: balances, statement lines, sums. Pure.
 #pragma once
 
-#include "core/reconciliation/settlement_line.h"
+#include "core/reconciliation/readers/common/settlement_line.h"
 
 #include <string_view>
 

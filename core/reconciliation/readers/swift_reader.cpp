@@ -1,10 +1,10 @@
 // SWIFT MT940 (statements) and MT942 (interim reports): fields :TAG: over several lines, with or without blocks {1:…}.
-#include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/reasons.h"
+#include "core/reconciliation/readers/common/text_lines.h"
 #include "core/reconciliation/readers/day_balance.h"
 #include "core/reconciliation/readers/reader.h"
 #include "core/reconciliation/readers/swift_fields.h"
-#include "core/reconciliation/reasons.h"
-#include "core/reconciliation/text_lines.h"
 
 #include <algorithm>
 #include <map>

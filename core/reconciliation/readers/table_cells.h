@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/reason.h"
-#include "core/reconciliation/proof.h"
+#include "core/reconciliation/readers/common/proof.h"
 #include "core/reconciliation/readers/csv_columns.h"
 #include "core/reconciliation/readers/csv_records.h"
 #include "core/reconciliation/readers/date_format.h"

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/base/reason.h"
+#include "core/reconciliation/readers/common/vocabulary.h"
 #include "core/reconciliation/readers/row_amounts.h"
-#include "core/reconciliation/vocabulary.h"
 
 #include <map>
 #include <set>

@@ -1,8 +1,8 @@
 #include "core/reconciliation/readers/title_rows.h"
 
-#include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/reasons.h"
 #include "core/reconciliation/readers/title_words.h"
-#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 // or have failed.
 #pragma once
 
+#include "core/reconciliation/readers/common/vocabulary.h"
 #include "core/reconciliation/readers/table_cells.h"
-#include "core/reconciliation/vocabulary.h"
 
 namespace tekil::reconciliation {
 

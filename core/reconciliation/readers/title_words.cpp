@@ -1,8 +1,8 @@
 #include "core/reconciliation/readers/title_words.h"
 
-#include "core/reconciliation/folded_text.h"
-#include "core/reconciliation/vocabulary.h"
-#include "core/reconciliation/word_list.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/vocabulary.h"
+#include "core/reconciliation/readers/common/word_list.h"
 
 #include <algorithm>
 #include <vector>

@@ -3,8 +3,8 @@
 // one of them has values, a row is no evidence that its money moved.
 #pragma once
 
+#include "core/reconciliation/readers/common/vocabulary.h"
 #include "core/reconciliation/readers/table_cells.h"
-#include "core/reconciliation/vocabulary.h"
 
 #include <map>
 

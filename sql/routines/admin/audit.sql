@@ -50,7 +50,7 @@ $$;
 grant execute on function tekil.number_audit(int) to tekil_engine;
 
 -- Every row of the audit log is numbered, as it was when it was chained, or waits for its seal; numbers have no gap; seals
--- cover all of them. A row names what does not hold. Signatures and a cut end are core/audit's: the key is not in here.
+-- cover all of them. A row names what does not hold. Signatures and a cut end are core/admin/audit's: the key is not in here.
 create or replace function tekil.verify_audit() returns table (subject text, problem text)
     language sql stable
     set search_path = pg_catalog

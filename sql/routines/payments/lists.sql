@@ -1,6 +1,6 @@
 -- The lists and lookups of the merchant API.
 
--- Up to `most` of a merchant's items that match the filters (core/api/list_filter.h), newest first by (created_at, id), after the
+-- Up to `most` of a merchant's items that match the filters (core/payments/api/list_filter.h), newest first by (created_at, id), after the
 -- given position. It is stable, so all its statements share one snapshot.
 -- It works in rounds of growing size. Each round reads the index in which that many entries reach furthest back, which is the
 -- one of the rarest filter, and checks the other filters row by row. Once it has examined `most_examined` rows, if that is

@@ -1,5 +1,5 @@
 // Engines without the log's key, and the way forward for a log that one of them has sealed.
-#include "core/audit/countersign.h"
+#include "core/admin/audit/countersign.h"
 #include "tests/db/audit/log.h"
 #include "tests/support/test_main.h"
 

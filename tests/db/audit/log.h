@@ -1,9 +1,9 @@
 // An audit log of a test's own, with a key and a remembered head in a directory beside it.
 #pragma once
 
-#include "core/audit/export.h"
-#include "core/audit/sealer.h"
-#include "core/audit/store.h"
+#include "core/admin/audit/export.h"
+#include "core/admin/audit/sealer.h"
+#include "core/admin/audit/store.h"
 #include "sql_queries.h"
 #include "tests/db/payments/books.h"
 #include "tests/support/cluster.h"

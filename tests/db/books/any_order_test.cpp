@@ -1,5 +1,5 @@
 // Property: any order and repetition of events, files, fetches and voids gives the same balances.
-#include "core/fetch/fetch_step.h"
+#include "core/reconciliation/fetch/fetch_step.h"
 #include "tests/db/books/shop_books.h"
 #include "tests/support/exhaustive.h"
 #include "tests/support/test_main.h"

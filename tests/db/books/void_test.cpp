@@ -1,5 +1,5 @@
 // void_settlement leaves the books as if the file had never been imported, and keeps final states with a case.
-#include "core/actions/executor.h"
+#include "core/admin/approvals/executor.h"
 #include "tests/db/books/shop_books.h"
 #include "tests/db/reconciliation/bank_account.h"
 #include "tests/support/test_main.h"

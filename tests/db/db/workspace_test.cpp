@@ -1,6 +1,6 @@
 // The local workspace: who creates, joins, stops and refuses, also when processes die. Other users are forked children.
+#include "core/admin/workspace/workspace.h"
 #include "core/db/preflight.h"
-#include "core/workspace/workspace.h"
 #include "tests/support/process.h"
 #include "tests/support/scratch.h"
 #include "tests/support/test_main.h"

@@ -1,5 +1,5 @@
 // The events that a merchant can list: who gets them, their order under concurrent relays, and their retention.
-#include "core/messages/event_retention.h"
+#include "core/payments/outbox/event_retention.h"
 #include "tests/db/messages/outbox.h"
 #include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/jobs/job_connection.h"
-#include "core/messages/postgres_broker.h"
-#include "core/messages/relay.h"
+#include "core/payments/outbox/postgres_broker.h"
+#include "core/payments/outbox/relay.h"
 #include "tests/db/payments/books.h"
 
 #include <thread>

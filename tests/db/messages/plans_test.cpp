@@ -1,6 +1,6 @@
 // A queue table is usually analyzed while it is empty. A backlog that builds up afterwards must not be read whole.
-#include "core/messages/webhook_endpoints.h"
-#include "core/messages/webhook_sender.h"
+#include "core/payments/outbox/webhook_endpoints.h"
+#include "core/payments/outbox/webhook_sender.h"
 #include "tests/db/messages/outbox.h"
 #include "tests/support/database_reuse.h"
 #include "tests/support/test_main.h"

@@ -1,7 +1,7 @@
 // Webhook delivery against loopback endpoints: retries, order, isolation, secrets and the address guard.
-#include "core/messages/webhook_endpoints.h"
-#include "core/messages/webhook_sender.h"
-#include "core/messages/webhook_signature.h"
+#include "core/payments/outbox/webhook_endpoints.h"
+#include "core/payments/outbox/webhook_sender.h"
+#include "core/payments/outbox/webhook_signature.h"
 #include "tests/db/messages/outbox.h"
 #include "tests/support/test_main.h"
 #include "tests/support/webhook_receiver.h"

@@ -1,6 +1,6 @@
 // The worker and its inbox: copies of a message, payments that it must leave alone, and rejected messages.
-#include "core/messages/worker.h"
-#include "core/operations/pipeline.h"
+#include "core/payments/outbox/worker.h"
+#include "core/payments/pipeline/pipeline.h"
 #include "tests/db/messages/outbox.h"
 #include "tests/support/raw_http.h"
 #include "tests/support/test_main.h"

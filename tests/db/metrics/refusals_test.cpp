@@ -1,5 +1,5 @@
 // Refused requests are counted exactly and findable by key, within bounds; and the order of a key's events.
-#include "core/operations/key_events.h"
+#include "core/payments/pipeline/key_events.h"
 #include "tests/db/metrics/two_engines.h"
 #include "tests/support/test_main.h"
 

@@ -1,7 +1,7 @@
 // A merchant with 100.00 on its collection account, taken through the engine's steps. The test plays the provider.
 #pragma once
 
-#include "core/payments/transfer.h"
+#include "core/payments/requests/transfer.h"
 #include "core/providers/answer_rules.h"
 #include "tests/db/books/shop_books.h"
 #include "tests/db/payments/steps.h"

@@ -2,10 +2,10 @@
 // engine's own statements called as the engine calls them.
 #pragma once
 
+#include "core/admin/setup/accounts.h"
+#include "core/admin/setup/merchant_store.h"
 #include "core/db/connection.h"
-#include "core/ledger/accounts.h"
-#include "core/payments/merchant_store.h"
-#include "core/payments/request.h"
+#include "core/payments/requests/request.h"
 #include "core/providers/provider_store.h"
 #include "sql_queries.h"
 #include "tests/db/payments/kept_session.h"

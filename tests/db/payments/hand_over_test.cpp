@@ -1,6 +1,6 @@
 // An engine takes a queued operation that its own accepting thread still holds.
-#include "core/operations/pipeline.h"
-#include "core/operations/resume.h"
+#include "core/payments/pipeline/pipeline.h"
+#include "core/payments/pipeline/resume.h"
 #include "tests/db/payments/books.h"
 #include "tests/support/test_main.h"
 

@@ -1,6 +1,6 @@
 // The searchable lists: filters, order and cursors, also while payments commit late.
-#include "core/api/lists.h"
-#include "core/operations/rewrite.h"
+#include "core/payments/api/lists.h"
+#include "core/payments/pipeline/rewrite.h"
 #include "tests/db/payments/steps.h"
 #include "tests/support/test_main.h"
 

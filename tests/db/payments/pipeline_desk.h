@@ -2,9 +2,9 @@
 // submitted as the HTTP door submits them.
 #pragma once
 
-#include "core/operations/pipeline.h"
-#include "core/payments/request.h"
-#include "core/sandbox/bank.h"
+#include "app/sandbox/bank.h"
+#include "core/payments/pipeline/pipeline.h"
+#include "core/payments/requests/request.h"
 #include "tests/db/payments/books.h"
 
 #include <future>

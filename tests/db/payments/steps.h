@@ -1,13 +1,13 @@
 // Runs the engine's database steps one at a time, with a stand-in for the pipeline that runs nothing by itself.
 #pragma once
 
-#include "core/operations/accept_step.h"
-#include "core/operations/attempt_step.h"
-#include "core/operations/claim_step.h"
-#include "core/operations/finish_step.h"
-#include "core/operations/status_reader.h"
-#include "core/payments/follow_up.h"
-#include "core/payments/outgoing_request.h"
+#include "core/payments/pipeline/accept_step.h"
+#include "core/payments/pipeline/attempt_step.h"
+#include "core/payments/pipeline/claim_step.h"
+#include "core/payments/pipeline/finish_step.h"
+#include "core/payments/pipeline/status_reader.h"
+#include "core/payments/requests/follow_up.h"
+#include "core/payments/requests/outgoing_request.h"
 #include "tests/db/refunds/refund_books.h"
 
 namespace tekil::test {

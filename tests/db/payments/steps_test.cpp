@@ -1,5 +1,5 @@
 // Each step of the engine alone: it gets operations in a known state, and the test sees where it sends them.
-#include "core/operations/send_step.h"
+#include "core/payments/pipeline/send_step.h"
 #include "tests/db/payments/steps.h"
 #include "tests/support/test_main.h"
 

@@ -2,8 +2,8 @@
 // console.
 #pragma once
 
+#include "core/admin/setup/operators.h"
 #include "core/base/password.h"
-#include "core/people/operators.h"
 #include "tests/db/refunds/refund_books.h"
 
 #include <QJsonArray>

@@ -1,6 +1,6 @@
 // One message to a real chat webhook or mail server: TLS, the login, the address policy and the causes of failures.
+#include "core/admin/notifications/channel.h"
 #include "core/base/digest.h"
-#include "core/notifications/channel.h"
 #include "tests/db/people/notification_servers.h"
 #include "tests/support/test_main.h"
 

@@ -1,7 +1,7 @@
 // What a notification channel receives, and when.
+#include "core/admin/notifications/notifier.h"
+#include "core/admin/secrets/secret_store.h"
 #include "core/base/digest.h"
-#include "core/notifications/notifier.h"
-#include "core/secrets/secret_store.h"
 #include "tests/db/people/notification_servers.h"
 #include "tests/db/people/setup_desk.h"
 #include "tests/support/test_main.h"

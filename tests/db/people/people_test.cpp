@@ -1,6 +1,6 @@
 // People: a login made with a SCRAM verifier reads what its role may read, and nobody makes logins beside the owner.
+#include "core/admin/setup/operators.h"
 #include "core/base/password.h"
-#include "core/people/operators.h"
 #include "tests/db/payments/books.h"
 #include "tests/support/test_main.h"
 

@@ -1,5 +1,5 @@
 // Stored secrets and card tokens move to the current key, wherever they are.
-#include "core/secrets/secret_store.h"
+#include "core/admin/secrets/secret_store.h"
 #include "tests/db/people/setup_desk.h"
 #include "tests/support/clear_text.h"
 #include "tests/support/test_main.h"

@@ -1,5 +1,5 @@
 // Days as providers and banks count them: cut-offs, holidays, and when a case is due.
-#include "core/reconciliation/date_rules.h"
+#include "core/reconciliation/readers/common/date_rules.h"
 #include "tests/support/cluster.h"
 #include "tests/support/test_main.h"
 

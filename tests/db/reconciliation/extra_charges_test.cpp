@@ -1,5 +1,5 @@
 // What a payment cost its customer, and the refund of a charge that was one too many.
-#include "core/operations/finish_step.h"
+#include "core/payments/pipeline/finish_step.h"
 #include "tests/db/reconciliation/booking_fixture.h"
 #include "tests/support/test_main.h"
 

@@ -1,6 +1,6 @@
 // Fetch steps against scripted responses: what is imported, and how the cursor, the lease and the alarms move.
-#include "core/fetch/fetch_step.h"
 #include "core/providers/adapters.h"
+#include "core/reconciliation/fetch/fetch_step.h"
 #include "tests/db/reconciliation/settlement_books.h"
 #include "tests/support/test_main.h"
 

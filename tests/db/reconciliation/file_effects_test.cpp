@@ -1,5 +1,5 @@
 // When the import command ends, its file's effects are committed, whichever process applied them.
-#include "core/reconciliation/file_effects.h"
+#include "core/reconciliation/import/file_effects.h"
 #include "sql_queries.h"
 #include "tests/db/reconciliation/settlement_books.h"
 #include "tests/support/in_thread.h"

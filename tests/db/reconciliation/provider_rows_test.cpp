@@ -1,5 +1,5 @@
 // Rows with a reserve, a trace id or a converted amount, and Stripe's balance history beside its other reports.
-#include "core/fetch/iyzico_source.h"
+#include "core/reconciliation/fetch/iyzico_source.h"
 #include "tests/db/reconciliation/settlement_books.h"
 #include "tests/support/test_main.h"
 

@@ -1,5 +1,5 @@
 // Files and rows that were imported before the shipped profiles were corrected are not imported twice.
-#include "core/reconciliation/schema27_imports.h"
+#include "core/reconciliation/import/schema27_imports.h"
 #include "tests/db/reconciliation/settlement_books.h"
 #include "tests/support/test_main.h"
 #include "tests/support/workbook_bytes.h"

@@ -1,5 +1,5 @@
 // A large file is imported in many transactions, and nobody sees any of it before the last one.
-#include "core/reconciliation/import_transaction.h"
+#include "core/reconciliation/import/import_transaction.h"
 #include "tests/db/reconciliation/bank_account.h"
 #include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"

@@ -1,8 +1,8 @@
 // Settlement files that people bring: their bytes arrive whole or are refused, an engine does one job once, and what
 // follows waits for somebody who had no part in bringing them.
 #include "core/base/json.h"
-#include "core/reconciliation/profile_store.h"
-#include "core/reconciliation/upload_jobs.h"
+#include "core/reconciliation/import/profile_store.h"
+#include "core/reconciliation/import/upload_jobs.h"
 #include "tests/db/people/action_desk.h"
 #include "tests/db/reconciliation/settlement_books.h"
 #include "tests/support/test_main.h"

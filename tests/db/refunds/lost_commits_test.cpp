@@ -1,6 +1,6 @@
 // Refunds that an engine remembers and the database has lost.
-#include "core/operations/resume.h"
-#include "core/recovery/lost_commits.h"
+#include "core/payments/pipeline/resume.h"
+#include "core/payments/recovery/lost_commits.h"
 #include "tests/db/refunds/refund_books.h"
 #include "tests/support/test_main.h"
 

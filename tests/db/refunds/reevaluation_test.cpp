@@ -1,6 +1,6 @@
 // Unknown payments and refunds fail by their stored responses only if all of them prove that nothing moved.
 #include "core/base/json.h"
-#include "core/recovery/reevaluation.h"
+#include "core/payments/recovery/reevaluation.h"
 #include "tests/db/refunds/refund_books.h"
 #include "tests/support/test_main.h"
 

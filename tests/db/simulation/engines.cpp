@@ -1,5 +1,5 @@
 // The engines' steps, one statement at a time. No deadline passes unless the seed moves it.
-#include "core/recovery/recovery_rules.h"
+#include "core/payments/recovery/recovery_rules.h"
 #include "tests/db/simulation/world.h"
 
 namespace tekil::test::simulation {

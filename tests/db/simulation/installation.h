@@ -2,7 +2,7 @@
 // longer to compile the routines than a seed takes to run. Each seed has its own parties and leaves nothing open.
 #pragma once
 
-#include "core/recovery/event_worker.h"
+#include "core/payments/recovery/event_worker.h"
 #include "tests/db/outgoing/treasury.h"
 
 #include <stdexcept>

@@ -2,7 +2,7 @@
 // protocol.
 #pragma once
 
-#include "core/operations/saved_method.h"
+#include "core/payments/pipeline/saved_method.h"
 #include "core/providers/answer_rules.h"
 #include "tests/db/payments/steps.h"
 #include "tests/db/reconciliation/settlement_books.h"

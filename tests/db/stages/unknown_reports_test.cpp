@@ -1,5 +1,5 @@
 // A line or an event that shows a charge, a hold or an expiry that Tekil does not know of is applied or opens a case.
-#include "core/recovery/event_worker.h"
+#include "core/payments/recovery/event_worker.h"
 #include "tests/db/stages/shop.h"
 #include "tests/support/test_main.h"
 

@@ -1,6 +1,6 @@
 // The retention of provider requests, responses and events.
-#include "core/payments/retention.h"
-#include "core/setup/storage.h"
+#include "core/admin/setup/storage.h"
+#include "core/payments/requests/retention.h"
 #include "tests/db/refunds/refund_books.h"
 #include "tests/support/test_main.h"
 

@@ -1,6 +1,6 @@
 // New keys go into small indexes. A key must still have one record, and a search by key must not read a whole table.
+#include "core/admin/setup/storage.h"
 #include "core/jobs/job_connection.h"
-#include "core/setup/storage.h"
 #include "tests/db/payments/books.h"
 #include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"

@@ -1,6 +1,6 @@
 // The three storage profiles of idempotency records.
-#include "core/payments/retention.h"
-#include "core/setup/storage.h"
+#include "core/admin/setup/storage.h"
+#include "core/payments/requests/retention.h"
 #include "tests/db/payments/books.h"
 #include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"

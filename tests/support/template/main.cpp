@@ -1,7 +1,7 @@
 // Makes the templates that tests copy: "database SOCKETDIR NAME" on a running cluster, or "workspace DIR".
 // A program of its own, so that tests of the window need nothing of core/.
+#include "core/admin/workspace/workspace.h"
 #include "core/db/migrator.h"
-#include "core/workspace/workspace.h"
 
 #include <cstdio>
 #include <string>

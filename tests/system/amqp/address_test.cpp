@@ -1,5 +1,5 @@
 // The broker URL. Nothing here connects.
-#include "core/messages/amqp_address.h"
+#include "core/payments/outbox/amqp_address.h"
 #include "tests/support/test_main.h"
 
 using namespace tekil;

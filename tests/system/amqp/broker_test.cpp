@@ -1,5 +1,5 @@
 // The RabbitMQ publisher and consumer against a real server, without an engine.
-#include "core/messages/amqp_broker.h"
+#include "core/payments/outbox/amqp_broker.h"
 #include "tests/support/cluster.h"
 #include "tests/support/in_thread.h"
 #include "tests/support/lab_traffic.h"

@@ -1,7 +1,7 @@
 // Another system's view of the broker: plain librabbitmq, without Tekil's own AMQP code. Aborts if a call fails.
 #pragma once
 
-#include "core/messages/rabbitmq_c.h"
+#include "core/payments/outbox/rabbitmq_c.h"
 
 #include <cstdint>
 #include <map>

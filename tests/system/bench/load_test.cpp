@@ -1,5 +1,5 @@
 // The load generator's open loop sends every request that is due and has a connection.
-#include "core/bench/load.h"
+#include "app/bench/measurements/load.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
 

@@ -1,7 +1,7 @@
 // A redis-server on a free loopback port, without persistence. It ends with the object.
 #pragma once
 
-#include "core/cache/redis_connection.h"
+#include "core/payments/cache/redis_connection.h"
 #include "tests/support/engine_lab.h"
 
 namespace tekil::test {

@@ -1,7 +1,7 @@
 // The demo's seeded past, with a real engine. The functions share one workspace and run in order.
-#include "core/sandbox/demo.h"
-#include "core/sandbox/demo_customers.h"
-#include "core/workspace/workspace.h"
+#include "app/sandbox/demo.h"
+#include "app/sandbox/demo_customers.h"
+#include "core/admin/workspace/workspace.h"
 #include "tests/support/engine_lab.h"
 #include "tests/support/paths.h"
 #include "tests/support/sql_pool.h"

@@ -1,5 +1,5 @@
 // The demo against a real engine.
-#include "core/sandbox/demo.h"
+#include "app/sandbox/demo.h"
 #include "tests/support/engine_lab.h"
 #include "tests/support/test_main.h"
 

@@ -1,5 +1,5 @@
 // Cache entries: what is sealed opens unchanged, and nothing else opens.
-#include "core/cache/entry.h"
+#include "core/payments/cache/entry.h"
 #include "tests/support/test_main.h"
 
 #include <set>

@@ -1,5 +1,5 @@
 // The cache URL. Nothing here connects.
-#include "core/cache/redis_address.h"
+#include "core/payments/cache/redis_address.h"
 #include "tests/support/test_main.h"
 
 using namespace tekil;

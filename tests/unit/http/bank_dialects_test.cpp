@@ -1,9 +1,9 @@
 // The simulated bank's Stripe and iyzico dialects, called without an engine.
+#include "app/sandbox/bank.h"
 #include "core/base/clock.h"
 #include "core/base/json.h"
 #include "core/base/uuid.h"
 #include "core/http/client.h"
-#include "core/sandbox/bank.h"
 #include "tests/support/test_main.h"
 
 #include <QTemporaryDir>

@@ -1,10 +1,10 @@
+#include "app/sandbox/bank.h"
+#include "app/sandbox/bank_books.h"
 #include "core/base/clock.h"
 #include "core/base/json.h"
 #include "core/http/client.h"
 #include "core/http/server.h"
 #include "core/providers/event_signature.h"
-#include "core/sandbox/bank.h"
-#include "core/sandbox/bank_books.h"
 #include "tests/support/in_thread.h"
 #include "tests/support/test_main.h"
 

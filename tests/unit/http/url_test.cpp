@@ -1,5 +1,5 @@
 // The parts that the shared URL parser returns in each mode.
-#include "core/url/url.h"
+#include "core/http/url/url.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

@@ -1,9 +1,9 @@
 // Webhook signatures, the address guard, URL checks and message validation. Nothing here opens a socket.
-#include "core/messages/address_policy.h"
-#include "core/messages/broker.h"
-#include "core/messages/envelope.h"
-#include "core/messages/webhook_client.h"
-#include "core/messages/webhook_signature.h"
+#include "core/payments/outbox/address_policy.h"
+#include "core/payments/outbox/broker.h"
+#include "core/payments/outbox/envelope.h"
+#include "core/payments/outbox/webhook_client.h"
+#include "core/payments/outbox/webhook_signature.h"
 #include "tests/support/test_main.h"
 
 using namespace tekil;

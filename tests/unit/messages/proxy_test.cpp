@@ -1,6 +1,6 @@
 // Webhooks and notifications through a proxy: the address policy, the login and the causes of failures.
 #include "core/base/digest.h"
-#include "core/messages/webhook_client.h"
+#include "core/payments/outbox/webhook_client.h"
 #include "tests/support/connect_proxy.h"
 #include "tests/support/test_main.h"
 

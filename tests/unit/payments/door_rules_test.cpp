@@ -1,8 +1,8 @@
 // The small rules at the door: Prefer, the body's type, a merchant's rate, and when the engine takes no more.
-#include "core/api/prefer.h"
-#include "core/api/token_bucket.h"
 #include "core/http/content_type.h"
-#include "core/operations/admission.h"
+#include "core/payments/api/prefer.h"
+#include "core/payments/api/token_bucket.h"
+#include "core/payments/pipeline/admission.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

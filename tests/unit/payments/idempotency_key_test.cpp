@@ -1,5 +1,5 @@
 // The header Idempotency-Key: what is a key, and which spellings are the same one.
-#include "core/api/idempotency_key.h"
+#include "core/payments/api/idempotency_key.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

@@ -1,7 +1,7 @@
 // Metadata in requests: its limits, its canonical text and its part in the hash.
-#include "core/payments/metadata.h"
-#include "core/payments/outgoing_request.h"
-#include "core/payments/request.h"
+#include "core/payments/requests/metadata.h"
+#include "core/payments/requests/outgoing_request.h"
+#include "core/payments/requests/request.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

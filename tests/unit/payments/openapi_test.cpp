@@ -1,8 +1,8 @@
 // The description of the merchant API says what the code does: the same routes, problems, limits and members.
-#include "core/api/routes.h"
 #include "core/base/json.h"
 #include "core/http/problem.h"
-#include "core/payments/request.h"
+#include "core/payments/api/routes.h"
+#include "core/payments/requests/request.h"
 #include "openapi_json.h"
 #include "tekil_version.h"
 #include "tests/support/test_main.h"

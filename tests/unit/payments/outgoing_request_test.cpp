@@ -1,6 +1,6 @@
 // The bodies of transfers and withdrawals.
 #include "core/base/json.h"
-#include "core/payments/outgoing_request.h"
+#include "core/payments/requests/outgoing_request.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // Workers gather batches under load, and delay nothing when traffic is light.
-#include "core/operations/pace.h"
+#include "core/payments/pipeline/pace.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // A merchant's request for a refund: read exactly, in its payment's currency, and fingerprinted with its target.
-#include "core/payments/request.h"
+#include "core/payments/requests/request.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

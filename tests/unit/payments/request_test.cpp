@@ -1,5 +1,5 @@
 // A merchant's request: what is read, what is refused by the member's name, and what its fingerprint depends on.
-#include "core/payments/request.h"
+#include "core/payments/requests/request.h"
 #include "tests/support/both_locales.h"
 #include "tests/support/test_main.h"
 

@@ -1,5 +1,5 @@
 // Retry-After comes from the lease and the provider's usual time, in whole seconds within 1..60.
-#include "core/operations/retry_after.h"
+#include "core/payments/pipeline/retry_after.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // How a method and a path select a row of the route table.
-#include "core/api/routes.h"
+#include "core/payments/api/routes.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

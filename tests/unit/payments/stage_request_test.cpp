@@ -1,5 +1,5 @@
 // The members `capture` and `checkout`, and the bodies of a capture and a cancellation.
-#include "core/payments/request.h"
+#include "core/payments/requests/request.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

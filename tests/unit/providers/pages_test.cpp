@@ -1,6 +1,6 @@
 // Page options from the merchant's request to the provider's, and what the page's results prove.
 #include "core/base/digest.h"
-#include "core/payments/request.h"
+#include "core/payments/requests/request.h"
 #include "core/providers/adapters.h"
 #include "core/providers/answer_rules.h"
 #include "core/providers/error_message.h"

@@ -1,6 +1,6 @@
 // The simulated bank's own end-of-day file, read by the profile that is shipped for it.
+#include "app/sandbox/bank_books.h"
 #include "core/base/clock.h"
-#include "core/sandbox/bank_books.h"
 #include "tests/support/test_main.h"
 #include "tests/unit/reconciliation/reading.h"
 

@@ -1,5 +1,5 @@
 // tekil-bank's Stripe lists, for a day that has ended and so is paid out.
-#include "core/sandbox/dialects/reports.h"
+#include "app/sandbox/dialects/reports.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

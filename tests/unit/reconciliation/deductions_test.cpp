@@ -1,5 +1,5 @@
 // What lies between a row's gross and net amounts: fees, other deductions and reserves.
-#include "core/reconciliation/line_identity.h"
+#include "core/reconciliation/import/line_identity.h"
 #include "tests/support/test_main.h"
 #include "tests/unit/reconciliation/table_summary.h"
 

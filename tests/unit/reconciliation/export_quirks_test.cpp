@@ -1,5 +1,5 @@
 // Exports that look like something else: other date orders, line ends, formats and columns.
-#include "core/reconciliation/line_identity.h"
+#include "core/reconciliation/import/line_identity.h"
 #include "tests/support/test_main.h"
 #include "tests/unit/reconciliation/table_summary.h"
 

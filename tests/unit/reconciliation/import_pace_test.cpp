@@ -1,6 +1,6 @@
 // An import works a fifth of the time, however long it waits for a CPU.
 #include "core/jobs/backend_priority.h"
-#include "core/reconciliation/import_pace.h"
+#include "core/reconciliation/import/import_pace.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

@@ -1,7 +1,7 @@
 // Numbers and dates as sources write them: read exactly, or refused.
-#include "core/reconciliation/date_rules.h"
-#include "core/reconciliation/folded_text.h"
-#include "core/reconciliation/number_rules.h"
+#include "core/reconciliation/readers/common/date_rules.h"
+#include "core/reconciliation/readers/common/folded_text.h"
+#include "core/reconciliation/readers/common/number_rules.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

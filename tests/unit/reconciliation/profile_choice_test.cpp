@@ -1,5 +1,5 @@
 // Which profile reads a file when a custom one and a shipped one both recognize it.
-#include "core/reconciliation/profile_choice.h"
+#include "core/reconciliation/readers/common/profile_choice.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // The progress lines of `tekild settlement import`.
-#include "core/reconciliation/progress_text.h"
+#include "core/reconciliation/import/progress_text.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

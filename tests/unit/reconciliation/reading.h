@@ -1,8 +1,8 @@
 // What the tests of readers share: bytes in, everything that came out of them.
 #pragma once
 
-#include "core/reconciliation/file_reading.h"
-#include "core/reconciliation/sniff.h"
+#include "core/reconciliation/readers/common/file_reading.h"
+#include "core/reconciliation/readers/common/sniff.h"
 #include "tests/support/paths.h"
 
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 // A file that a spreadsheet saved again gives the same result, or a message that names the cause.
-#include "core/reconciliation/line_identity.h"
+#include "core/reconciliation/import/line_identity.h"
 #include "tests/support/test_main.h"
 #include "tests/support/workbook_bytes.h"
 #include "tests/unit/reconciliation/table_summary.h"

@@ -1,6 +1,6 @@
 // The survey of an unknown table: its layout, its columns' contents, and the suggested mapping.
 #include "core/base/json.h"
-#include "core/reconciliation/survey/survey.h"
+#include "core/reconciliation/readers/survey/survey.h"
 #include "tests/support/test_main.h"
 #include "tests/support/workbook_bytes.h"
 #include "tests/unit/reconciliation/reading.h"

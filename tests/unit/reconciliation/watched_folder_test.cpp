@@ -1,5 +1,5 @@
 // Files that are put into a watched folder: taken once they are whole, moved aside with a text, and never followed out.
-#include "core/reconciliation/watched_folder.h"
+#include "core/reconciliation/import/watched_folder.h"
 #include "tests/support/test_main.h"
 #include "tests/unit/reconciliation/reading.h"
 

@@ -1,5 +1,5 @@
 // .xlsx workbooks: cells as text, the choice of a sheet, and limits.
-#include "core/reconciliation/workbook/cell_values.h"
+#include "core/reconciliation/readers/workbook/cell_values.h"
 #include "tests/support/test_main.h"
 #include "tests/support/workbook_bytes.h"
 #include "tests/unit/reconciliation/reading.h"

@@ -1,5 +1,5 @@
 // What an engine does next with a payment it has taken over, for every kind of provider.
-#include "core/recovery/recovery_rules.h"
+#include "core/payments/recovery/recovery_rules.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // A takeover takes what can be ended within half a lease: few at first, more while they end fast.
-#include "core/recovery/takeover_size.h"
+#include "core/payments/recovery/takeover_size.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

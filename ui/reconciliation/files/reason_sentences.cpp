@@ -1,4 +1,4 @@
-// The console's sentence for each code of core/reconciliation/reason_catalog.h.
+// The console's sentence for each code of core/reconciliation/readers/common/reason_catalog.h.
 #include "ui/reconciliation/files/reason_sentences.h"
 
 #include <QCoreApplication>

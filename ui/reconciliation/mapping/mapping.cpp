@@ -1,4 +1,4 @@
-// Reads the JSON of core/reconciliation/survey/survey_json.cpp.
+// Reads the JSON of core/reconciliation/readers/survey/survey_json.cpp.
 #include "ui/reconciliation/mapping/mapping.h"
 
 #include <QJsonArray>

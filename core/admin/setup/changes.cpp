@@ -1,0 +1,72 @@
+#include "core/admin/setup/changes.h"
+
+#include "core/db/first_column.h"
+#include "sql_queries.h"
+
+#include <spdlog/fmt/fmt.h>
+
+namespace tekil::setup {
+
+namespace {
+
+std::string textOf(const JsonValue& object, std::string_view name)
+{
+    const JsonValue* member = object.find(name);
+    return member ? member->text : std::string();
+}
+
+} // namespace
+
+Result<Outcome> apply(db::Connection& owner, const Change& change, std::string_view by)
+{
+    db::Params params;
+    params.add(change.kind).add(change.name).add(change.amount).add(change.fields).add(hex(change.secret)).add(by);
+    const auto rows = owner.run(sql::setup::change, params);
+    const auto answer = rows ? parseJson(rows->text(0, 0)) : Result<JsonValue>(rows.error());
+    if (!answer)
+        return answer.error();
+    const JsonValue& facts = *answer->find("facts");
+    Outcome outcome{textOf(*answer, "code"), textOf(facts, "field"), textOf(facts, "message"), {}, facts};
+    if (outcome.message.empty())
+        outcome.message = textOf(*answer, "message");
+    if (facts.find("atMost"))
+        outcome.message = fmt::format("the value must be from {} to {}{}", textOf(facts, "atLeast"),
+                                      textOf(facts, "atMost"), outcome.field.ends_with("Ms") ? " ms" : "");
+    if (facts.find("id"))
+        outcome.message += ": " + textOf(facts, "id");
+    for (const char* name : {"merchantId", "providerId", "accountId"})
+        if (facts.find(name))
+            outcome.id = std::stoll(textOf(facts, name));
+    return outcome;
+}
+
+Result<std::string> firstSetup(db::Connection& owner, const std::string& changes, bool onlyCheck, std::string_view by)
+{
+    const auto rows = owner.run(sql::setup::firstSetup, db::Params().add(changes).add(onlyCheck).add(by));
+    return rows ? Result<std::string>(std::string(rows->text(0, 0))) : rows.error();
+}
+
+Result<LocalState> localState(db::Connection& owner)
+{
+    const auto rows = owner.run(sql::setup::localState, {}, db::Mode::Reads);
+    return rows ? Result<LocalState>(LocalState{rows->boolean(0, 0), rows->boolean(0, 1), rows->boolean(0, 2)})
+                : rows.error();
+}
+
+Result<void> pointSimulatedProviders(db::Connection& owner, const std::string& url)
+{
+    const auto rows = owner.run(sql::setup::pointSimulated, db::Params().add(url));
+    return rows ? Result<void>() : rows.error();
+}
+
+Result<std::vector<std::string>> listEntries(db::Connection& owner, std::string_view noun)
+{
+    return db::firstColumn(owner.run(sql::setup::entries, db::Params().add(noun), db::Mode::Reads));
+}
+
+Result<std::vector<std::string>> listAccounts(db::Connection& owner, std::int64_t after, std::int64_t limit)
+{
+    return db::firstColumn(owner.run(sql::setup::accounts, db::Params().add(after).add(limit), db::Mode::Reads));
+}
+
+} // namespace tekil::setup
