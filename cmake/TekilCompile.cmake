@@ -121,14 +121,11 @@ function(tekil_sources target)
   set(TEKIL_UNITS ${units} PARENT_SCOPE)
 endfunction()
 
-# tekil_room(<target> <folder> [libraries…] [OPTIMIZED <folder>] [PAGES <folder>…]): a folder is a library; every .cpp in it and
-# below it belongs to it. So do those of PAGES: folders that only the first may include.
+# tekil_room(<target> <folder> [libraries…] [OPTIMIZED <folder>]): a library of every .cpp in the folder and below it.
 # tekil_optimize_less leaves out the subfolder OPTIMIZED, whose code handles millions of rows.
 function(tekil_room target folder)
-  cmake_parse_arguments(PARSE_ARGV 2 arg "" OPTIMIZED PAGES)
-  set(patterns ${folder} ${arg_PAGES})
-  list(TRANSFORM patterns REPLACE ".+" "${CMAKE_SOURCE_DIR}/\\0/*.cpp")
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" OPTIMIZED "")
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.cpp")
   add_library(${target} STATIC)
   if(arg_OPTIMIZED AND TEKIL_QUICK_BUILD)
     file(GLOB_RECURSE optimized "${CMAKE_SOURCE_DIR}/${arg_OPTIMIZED}/*.cpp")

@@ -1,4 +1,4 @@
-# The console's rooms. They know core/base and Qt, never the rest of the core: the link proves it.
+# Each folder is one library, and uses only those above it. They know core/base and Qt, never the rest of the core: the link proves it.
 set(CMAKE_AUTOMOC ON)
 set(TEKIL_WIDGET_HEADERS QApplication QBoxLayout QComboBox QDateTime QDialog QJsonArray QJsonDocument QJsonObject QKeyEvent
   QLabel QLineEdit QMenu QPainter QPointer QPushButton QRegularExpression QSettings QTableView QThread QTimeZone QTimer)
@@ -6,27 +6,16 @@ set(TEKIL_WIDGET_HEADERS ${TEKIL_WIDGET_HEADERS} PARENT_SCOPE)
 tekil_precompile(pch_ui HEADERS ${TEKIL_WIDGET_HEADERS} LIBRARIES tekil_base Qt6::Widgets)
 set(TEKIL_PRECOMPILED pch_ui)
 
-tekil_room(tekil_widgets ui/widgets tekil_base Qt6::Widgets)
-tekil_room(tekil_ui_db ui/db tekil_widgets Qt6::Sql PostgreSQL::PostgreSQL)
-tekil_embed_sql(tekil_ui_db console)
-tekil_room(tekil_shell ui/shell tekil_ui_db)
+tekil_room(tekil_ui_toolkit ui/toolkit tekil_base Qt6::Widgets Qt6::Sql PostgreSQL::PostgreSQL OPTIMIZED ui/toolkit/exports)
+target_link_libraries(tekil_ui_toolkit PRIVATE Qt6::Charts)
+tekil_embed_sql(tekil_ui_toolkit console)
+tekil_room(tekil_shell ui/shell tekil_ui_toolkit)
 target_link_libraries(tekil_shell PRIVATE Qt6::Network)
-tekil_room(tekil_ui_exports ui/exports tekil_ui_db)
-tekil_room(tekil_ui_lists ui/lists tekil_shell tekil_ui_exports)
-tekil_room(tekil_ui_records ui/records tekil_ui_lists)
-tekil_room(tekil_ui_charts ui/charts tekil_shell)
-target_link_libraries(tekil_ui_charts PRIVATE Qt6::Charts)
-
-# One library compiles sooner than one for each page. No page includes another; tests/lint/layers.py checks that.
-tekil_room(tekil_ui ui/pages tekil_ui_records tekil_ui_charts
-  PAGES ui/overview ui/inbox ui/actions ui/reconciliation ui/payments ui/ledger ui/record ui/transactions ui/messages ui/customers
-    ui/setup ui/engine ui/metrics ui/insights ui/reports ui/days ui/handover ui/audit)
+tekil_room(tekil_ui_records ui/records tekil_shell)
+# One folder for each entry of the rail. None includes another; tests/lint/layers.py checks that.
+tekil_room(tekil_ui ui/pages tekil_ui_records)
 target_link_libraries(tekil_ui PRIVATE Qt6::Network)
-tekil_room(tekil_ui_bench ui/bench tekil_ui)
-
-get_directory_property(libraries BUILDSYSTEM_TARGETS)
-list(REMOVE_ITEM libraries pch_ui tekil_ui_exports) # an export formats millions of cells
-tekil_optimize_less(${libraries})
+tekil_optimize_less(tekil_ui_toolkit tekil_shell tekil_ui_records tekil_ui)
 
 # Guide and translations, inside the programs. A translation file is made new by the target `translations`.
 find_package(Qt6 REQUIRED COMPONENTS LinguistTools)

@@ -9,7 +9,8 @@ QT_MODULES = re.compile(r"Qt(Charts|Concurrent|Core|DBus|Gui|Network|OpenGL|Prin
 MAX_BEAST_FILES = 6
 # Generated headers, and who may see them; None is everybody.
 GENERATED = {"sql_queries.h": ("core/", "app/sandbox/", "app/bench/"), "sql_schema.h": ("core/",),
-             "sql_bench.h": ("app/bench/",), "sql_demo.h": ("app/sandbox/",), "sql_console.h": ("ui/",),
+             "sql_bench.h": ("app/bench/",), "sql_demo.h": ("app/sandbox/",),
+             "sql_console.h": ("ui/", "app/bench/console_runs/"),
              "openapi_json.h": ("core/",), "settlement_profiles.h": ("core/",), "schema27_profiles.h": ("core/",),
              "tekil_version.h": None}
 # core/ is free of Qt, except where it may serve behind a reader.
@@ -18,17 +19,12 @@ WITHOUT_QT = ("core/", "app/daemon/", "app/bank/", "app/sandbox/", "app/bench/me
 
 
 def rooms(path: str, command: str) -> dict:
-    """target -> (folder, the targets it links directly). Each folder after PAGES counts as a target of its own."""
+    """target -> (folder, the targets it links directly)."""
     if not exists(path):
         return {}
     text = re.sub(r"#[^\n]*", "", read(path))
     calls = re.findall(r"\b%s\(\s*(\w+)\s+([\w/]+)([^)]*)\)" % command, text)
-    found = {}
-    for target, folder, arguments in calls:
-        libraries, _, pages = arguments.partition("PAGES")
-        found[target] = (folder, libraries.split() + pages.split())
-        found |= {page: (page, libraries.split()) for page in pages.split()}
-    return found
+    return {target: (folder, libraries.split()) for target, folder, libraries in calls}
 
 
 def reach(all_rooms: dict) -> dict:
@@ -63,11 +59,15 @@ def allowed(path: str, included: str, arrows: dict) -> bool:
         return True
     if included in GENERATED:
         return path.startswith(GENERATED[included]) and folder not in ("core/base", "core/http") or top == "tests"
+    if folder == target == "ui/pages" and path.count("/") > 2:  # only the list of pages sees them all
+        return path.split("/")[2] == included.split("/")[2]
     if top in ("core", "ui"):
         return target in arrows.get(folder, {folder})
     if top == "app":
         if path.startswith(("app/sandbox/", "app/bench/measurements/")):
             return included.startswith(("core/", os.path.dirname(path) + "/", "app/sandbox/"))
+        if path.startswith("app/bench/console_runs/"):
+            return included.startswith(("ui/", "core/base/", "app/bench/console_runs/"))
         return target in (folder, "app/sandbox") or target.startswith(("core/", "ui/"))
     if target in ("tests/support", folder):
         return True
@@ -104,7 +104,7 @@ def check_links() -> None:
     for path in files("CMakeLists.txt", under=("core", "ui", "tests")):
         text = re.sub(r"#[^\n]*", "", read(path))
         for m in re.finditer(r"\w+\([^)]*\)", text):
-            ui = re.search(r"\btekil_(ui\w*|widgets|shell)\b", m[0])
+            ui = re.search(r"\btekil_(ui\w*|shell)\b", m[0])
             core = re.search(r"\btekil_(core|engine|payments|reconciliation|admin|providers|http|db|sandbox)\b", m[0])
             if ui and core:
                 problems.append((path, line_of(text, m.start()), "links", "only app links %s with %s" % (ui[0], core[0])))

@@ -13,7 +13,8 @@ tekil_room(tekil_payments core/payments tekil_db tekil_http)
 UI = "tekil_room(tekil_widgets ui/widgets tekil_base)\ntekil_room(tekil_shell ui/shell tekil_widgets)\n"
 BEASTS = {"core/http/b%d.cpp" % i: "#include <boost/beast/http.hpp>\n" for i in range(7)}
 
-CATALOG, SENTENCES = "core/reconciliation/readers/common/reason_catalog.h", "ui/reconciliation/files/reason_sentences.cpp"
+CATALOG = "core/reconciliation/readers/common/reason_catalog.h"
+SENTENCES = "ui/pages/books/reconciliation/files/reason_sentences.cpp"
 TURKISH = "resources/translations/tekil_tr.ts"
 MESSAGE = "<TS><message><source>%s</source><translation%s>%s</translation></message></TS>"
 
@@ -28,8 +29,8 @@ BREACHES = [
     ("layers", "arrows", {"tests/ui/shell/a.cpp": '#include "core/db/b.h"\n'}),
     ("layers", "arrows", {"tests/db/x/a.cpp": '#include "ui/widgets/b.h"\n'}),
     ("layers", "arrows", {"core/CMakeLists.txt": CORE.replace("core/db tekil_base", "core/db tekil_payments")}),
-    ("layers", "arrows", {"ui/CMakeLists.txt": UI + "tekil_room(tekil_ui ui/pages tekil_shell PAGES ui/one ui/two)\n",
-                          "ui/one/a.h": '#include "ui/two/b.h"\n'}),
+    ("layers", "arrows", {"ui/CMakeLists.txt": UI + "tekil_room(tekil_ui ui/pages tekil_shell)\n",
+                          "ui/pages/one/a.h": '#include "ui/pages/two/b.h"\n'}),
     ("layers", "root", {"core/db/a.cpp": '#include "b.h"\n'}),
     ("layers", "light-headers", {"core/http/a.h": "#include <boost/asio/io_context.hpp>\n"}),
     ("layers", "light-headers", {"ui/shell/a.h": "#include <QtWidgets>\n"}),

@@ -16,10 +16,10 @@ SQL = re.compile(
     r"|^\s*(create|CREATE|alter|ALTER|drop|DROP)\s+(or|OR|table|TABLE|role|ROLE|user|USER|database|DATABASE|function|FUNCTION"
     r"|view|VIEW|schema|SCHEMA|index|INDEX)\b"
     r"|^\s*(truncate|TRUNCATE|grant|GRANT|revoke|REVOKE)\s+\w+|^\s*(copy|COPY|call|CALL|lock|LOCK)\s+[\w.]+\s*\(")
-# What only a connection itself says; core/db and ui/db are the doors.
+# What only a connection itself says; core/db and ui/toolkit/db are the doors.
 SESSION = re.compile(r"^\s*((begin|commit|rollback)( work| transaction)?|(un)?listen \w+|set (local |session )?\w+ ?(=|to)\b.*);?\s*$",
                      re.I)
-DOORS = ("core/db/", "ui/db/")
+DOORS = ("core/db/", "ui/toolkit/db/")
 
 FLOAT = re.compile(r"\b(float|double)\b")
 SQL_FLOAT = re.compile(r"\b(double\s+precision|float[48]?|real)\b|::\s*money\b", re.I)

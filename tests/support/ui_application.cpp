@@ -1,7 +1,7 @@
 // Makes the application of the ui tests: offscreen, themed, with settings in a directory that goes with the process.
 #include "tests/support/ui_application.h"
 
-#include "ui/widgets/theme/theme.h"
+#include "ui/toolkit/widgets/theme/theme.h"
 
 #include <QApplication>
 #include <QSettings>

@@ -4,10 +4,10 @@
 #include "tests/support/payment_seed.h"
 #include "tests/support/settlement_seed.h"
 #include "tests/support/ui_desk.h"
-#include "ui/actions/approvals_page.h"
-#include "ui/inbox/inbox_page.h"
 #include "ui/pages/all_pages.h"
-#include "ui/reconciliation/reconciliation_page.h"
+#include "ui/pages/books/reconciliation/reconciliation_page.h"
+#include "ui/pages/inbox/approvals/approvals_page.h"
+#include "ui/pages/inbox/inbox_page.h"
 #include "ui/records/payments/payment_inspector.h"
 
 namespace tekil::test {

@@ -2,7 +2,7 @@
 #include "tests/support/ui_misread.h"
 
 #include "tests/support/ui_contrast.h"
-#include "ui/shell/page_title.h"
+#include "ui/toolkit/page/page_title.h"
 
 #include <QAbstractButton>
 #include <QFileDialog>

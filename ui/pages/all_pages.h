@@ -1,8 +1,8 @@
 // Every page of the console, in the order of the rail.
 #pragma once
 
-#include "ui/shell/desk_page.h"
 #include "ui/shell/setup/key_history.h"
+#include "ui/toolkit/page/desk_page.h"
 
 namespace tekil::ui {
 

@@ -1,8 +1,8 @@
 // One at a time, the one whose end is not known first, then problems, then the oldest. A success expires.
 #include "ui/shell/act_band.h"
 
-#include "ui/shell/act_words.h"
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/texts/act_words.h"
+#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // What the person did and whose end is not known, or was not seen where it was sent: above every page until it is.
 #pragma once
 
-#include "ui/db/session.h"
-#include "ui/widgets/panels/message_band.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/widgets/panels/message_band.h"
 
 namespace tekil::ui {
 

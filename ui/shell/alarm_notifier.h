@@ -1,7 +1,7 @@
 // Announces each new priority 1 alarm once for the whole application, however many windows show it.
 #pragma once
 
-#include "ui/shell/alarms.h"
+#include "ui/toolkit/texts/alarms.h"
 
 #include <QHash>
 #include <QSet>

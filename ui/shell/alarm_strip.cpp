@@ -1,12 +1,12 @@
 // Asks by itself every five seconds and when something changed, over the inspector's connection.
 #include "ui/shell/alarm_strip.h"
 
-#include "ui/shell/act_words.h"
 #include "ui/shell/alarm_notifier.h"
 #include "ui/shell/resume_dialog.h"
 #include "ui/shell/shelve_dialog.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/texts/act_words.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QAccessible>
 #include <QApplication>

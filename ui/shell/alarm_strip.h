@@ -2,9 +2,9 @@
 // outage first with its effects. A menu has all of them.
 #pragma once
 
-#include "ui/db/session.h"
-#include "ui/shell/alarms.h"
-#include "ui/widgets/inputs/controls.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/texts/alarms.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 
 #include <QSet>
 #include <QTimer>

@@ -1,8 +1,8 @@
 // Language, theme and time zone of the whole application; kept in its settings.
 #pragma once
 
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/theme/theme.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/theme/theme.h"
 
 #include <optional>
 

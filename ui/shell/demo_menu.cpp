@@ -1,8 +1,8 @@
 #include "ui/shell/demo_menu.h"
 
 #include "ui/shell/setup/try_payment.h"
-#include "ui/widgets/inputs/form_dialog.h"
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
+#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QMenu>

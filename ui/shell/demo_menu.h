@@ -3,7 +3,7 @@
 
 #include "ui/shell/embedded_engine.h"
 #include "ui/shell/setup/key_history.h"
-#include "ui/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 
 namespace tekil::ui {
 

@@ -1,6 +1,6 @@
 #include "ui/shell/demo_start_page.h"
 
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QPainter>

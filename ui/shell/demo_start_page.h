@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/shell/embedded_engine.h"
-#include "ui/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 
 class QProgressBar;
 

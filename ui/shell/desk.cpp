@@ -1,7 +1,7 @@
 // Closing the last window asks when payments are on their way, then shows the draining until it is done.
 #include "ui/shell/desk.h"
 
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QCloseEvent>

@@ -1,7 +1,7 @@
 // The window hears of everything that none of its fields takes for itself.
 #include "ui/shell/file_drop.h"
 
-#include "ui/widgets/theme/theme.h"
+#include "ui/toolkit/widgets/theme/theme.h"
 
 #include <QDropEvent>
 #include <QMimeData>

@@ -1,7 +1,7 @@
 // Files that are dragged over the window: what would become of them is said before they are let go.
 #pragma once
 
-#include "ui/shell/desk_page.h"
+#include "ui/toolkit/page/desk_page.h"
 
 #include <QStringList>
 #include <QWidget>

@@ -1,8 +1,8 @@
 // Looks after a pause in typing; late answers of an older text are dropped.
 #include "ui/shell/find_box.h"
 
-#include "ui/widgets/inputs/field.h"
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/widgets/inputs/field.h"
+#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QEvent>

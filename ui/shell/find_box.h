@@ -1,7 +1,7 @@
 // The find field and what it found: one record opens at Enter, several are chosen from with the arrows.
 #pragma once
 
-#include "ui/shell/desk_page.h"
+#include "ui/toolkit/page/desk_page.h"
 
 #include <QWidget>
 

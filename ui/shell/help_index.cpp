@@ -1,6 +1,6 @@
 #include "ui/shell/help_index.h"
 
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QFile>
 #include <QHash>

@@ -1,7 +1,7 @@
 // Links between pages are followed by name; nothing is fetched from anywhere.
 #include "ui/shell/help_window.h"
 
-#include "ui/widgets/theme/theme.h"
+#include "ui/toolkit/widgets/theme/theme.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QBoxLayout>

@@ -5,18 +5,18 @@
 #include "ui/shell/appearance.h"
 #include "ui/shell/demo_menu.h"
 #include "ui/shell/demo_start_page.h"
-#include "ui/shell/desk_page.h"
 #include "ui/shell/find_box.h"
 #include "ui/shell/help_window.h"
-#include "ui/shell/page_title.h"
 #include "ui/shell/reading_order.h"
 #include "ui/shell/setup/first_run_page.h"
 #include "ui/shell/setup/password_dialog.h"
 #include "ui/shell/standing_bands.h"
 #include "ui/shell/top_bar.h"
-#include "ui/widgets/panels/rail.h"
-#include "ui/widgets/panels/status_line.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/toolkit/page/desk_page.h"
+#include "ui/toolkit/page/page_title.h"
+#include "ui/toolkit/widgets/panels/rail.h"
+#include "ui/toolkit/widgets/panels/status_line.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QApplication>
 #include <QBoxLayout>

@@ -3,16 +3,16 @@
 
 #include "ui/shell/act_band.h"
 #include "ui/shell/alarm_strip.h"
-#include "ui/shell/desk_page.h"
 #include "ui/shell/file_drop.h"
 #include "ui/shell/idle_watch.h"
 #include "ui/shell/news_band.h"
-#include "ui/shell/rail_entries.h"
 #include "ui/shell/setup/key_history.h"
 #include "ui/shell/sign_in_page.h"
 #include "ui/shell/standing_bands.h"
 #include "ui/shell/top_bar.h"
-#include "ui/widgets/panels/status_line.h"
+#include "ui/toolkit/page/desk_page.h"
+#include "ui/toolkit/page/rail_entries.h"
+#include "ui/toolkit/widgets/panels/status_line.h"
 
 #include <QDialog>
 #include <QPointer>

@@ -2,7 +2,7 @@
 // Problems come first. Successes go together, by one click or by themselves.
 #pragma once
 
-#include "ui/shell/desk_page.h"
+#include "ui/toolkit/page/desk_page.h"
 
 namespace tekil::ui {
 

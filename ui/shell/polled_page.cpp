@@ -1,9 +1,9 @@
 #include "ui/shell/polled_page.h"
 
-#include "ui/db/problem.h"
-#include "ui/shell/page_title.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/theme/hatch.h"
+#include "ui/toolkit/db/problem.h"
+#include "ui/toolkit/page/page_title.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/theme/hatch.h"
 
 #include <QBoxLayout>
 #include <QEvent>

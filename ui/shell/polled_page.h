@@ -2,8 +2,8 @@
 // error banner and the stale state.
 #pragma once
 
-#include "ui/db/session.h"
-#include "ui/shell/desk_page.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/page/desk_page.h"
 
 class QVBoxLayout;
 

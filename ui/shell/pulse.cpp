@@ -2,7 +2,7 @@
 #include "ui/shell/pulse.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
+#include "ui/toolkit/db/list_query.h"
 
 namespace tekil::ui {
 

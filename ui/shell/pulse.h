@@ -1,7 +1,7 @@
 // What every page's frame must know of the engines, whatever page is open: asked every two seconds.
 #pragma once
 
-#include "ui/db/session.h"
+#include "ui/toolkit/db/session.h"
 
 #include <QTimer>
 

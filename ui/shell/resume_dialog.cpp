@@ -1,7 +1,7 @@
 #include "ui/shell/resume_dialog.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
+#include "ui/toolkit/db/list_query.h"
 
 #include <QLineEdit>
 #include <QVBoxLayout>

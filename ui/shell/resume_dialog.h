@@ -1,8 +1,8 @@
 // Asks an admin to confirm that withdrawals and refunds can resume after a restore.
 #pragma once
 
-#include "ui/db/acts.h"
-#include "ui/widgets/inputs/form_dialog.h"
+#include "ui/toolkit/db/acts.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
 
 namespace tekil::ui {
 

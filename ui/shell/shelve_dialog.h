@@ -1,7 +1,7 @@
 // Asks for how long an alarm is silenced, and why.
 #pragma once
 
-#include "ui/widgets/inputs/form_dialog.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
 
 class QComboBox;
 class QLineEdit;

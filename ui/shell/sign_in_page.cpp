@@ -4,9 +4,9 @@
 #include "core/base/clock.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/setup/workspace_form.h"
-#include "ui/shell/top_bar.h"
-#include "ui/widgets/panels/message_band.h"
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/widgets/panels/message_band.h"
+#include "ui/toolkit/widgets/text/language_change.h"
+#include "ui/toolkit/widgets/text/role_words.h"
 
 #include <QApplication>
 #include <QBoxLayout>

@@ -1,11 +1,11 @@
 // The first page of a window: who signs in to what. It keeps trying while a database cannot be reached.
 #pragma once
 
-#include "ui/db/session.h"
 #include "ui/shell/connections.h"
 #include "ui/shell/embedded_engine.h"
-#include "ui/widgets/inputs/controls.h"
-#include "ui/widgets/theme/environment.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/theme/environment.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,7 +1,7 @@
 // Words only: what is shown and hidden is decided by the caller.
 #include "ui/shell/standing.h"
 
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 

@@ -2,10 +2,10 @@
 // again. One place for all pages, so that no page has words of its own for a lost connection.
 #pragma once
 
-#include "ui/db/session.h"
 #include "ui/shell/embedded_engine.h"
 #include "ui/shell/pulse.h"
-#include "ui/widgets/panels/message_band.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/widgets/panels/message_band.h"
 
 #include <optional>
 

@@ -2,10 +2,11 @@
 #include "ui/shell/top_bar.h"
 
 #include "ui/shell/find_box.h"
-#include "ui/widgets/inputs/field.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/language_change.h"
-#include "ui/widgets/theme/state_shape.h"
+#include "ui/toolkit/widgets/inputs/field.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/language_change.h"
+#include "ui/toolkit/widgets/text/role_words.h"
+#include "ui/toolkit/widgets/theme/state_shape.h"
 
 #include <QBoxLayout>
 #include <QCoreApplication>
@@ -17,10 +18,6 @@ namespace tekil::ui {
 using namespace Qt::Literals::StringLiterals;
 
 namespace {
-
-struct RoleWords {
-    Q_DECLARE_TR_FUNCTIONS(Roles)
-};
 
 // A hairline that stands between two parts of the bar.
 class Divider : public QWidget {
@@ -36,36 +33,6 @@ protected:
 };
 
 } // namespace
-
-QString roleWord(const QString& role)
-{
-    if (role == u"support"_s)
-        return RoleWords::tr("Support");
-    if (role == u"operations"_s)
-        return RoleWords::tr("Operations");
-    if (role == u"finance"_s)
-        return RoleWords::tr("Finance");
-    if (role == u"auditor"_s)
-        return RoleWords::tr("Auditor");
-    if (role == u"admin"_s)
-        return RoleWords::tr("Admin");
-    return role;
-}
-
-QString roleMeaning(const QString& role)
-{
-    if (role == u"support"_s)
-        return RoleWords::tr("views masked data");
-    if (role == u"operations"_s)
-        return RoleWords::tr("handles Unknown payments, makes requests");
-    if (role == u"finance"_s)
-        return RoleWords::tr("approves others' requests");
-    if (role == u"auditor"_s)
-        return RoleWords::tr("views all data, verifies the ledger");
-    if (role == u"admin"_s)
-        return RoleWords::tr("manages setup, cannot approve");
-    return {};
-}
 
 PersonButton::PersonButton(QWidget* parent) : QAbstractButton(parent)
 {

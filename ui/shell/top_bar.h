@@ -1,9 +1,9 @@
 // The top bar: which world and database, finding, the clock, whether data is live, and who is signed in.
 #pragma once
 
-#include "ui/db/session.h"
-#include "ui/widgets/inputs/controls.h"
-#include "ui/widgets/theme/environment.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/theme/environment.h"
 
 class QMenu;
 
@@ -76,10 +76,5 @@ private:
     IconButton *m_back = new IconButton(Icon::ChevronLeft, {}), *m_forward = new IconButton(Icon::ChevronRight, {});
     PersonButton* m_person;
 };
-
-// "Operations" for "operations", in the reader's language.
-QString roleWord(const QString& role);
-// "works unknown payments, requests"
-QString roleMeaning(const QString& role);
 
 } // namespace tekil::ui

@@ -1,12 +1,12 @@
 #include "app/bench/with_ui/console.h"
 
+#include "app/bench/console_runs/desk_run.h"
 #include "app/bench/measurements/desk_place.h"
 #include "app/bench/measurements/load.h"
-#include "ui/bench/desk_run.h"
-#include "ui/db/worker.h"
-#include "ui/payments/payments_page.h"
+#include "ui/pages/transactions/payments/payments_page.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/shell/appearance.h"
+#include "ui/toolkit/db/worker.h"
 
 #include <QApplication>
 #include <QSettings>

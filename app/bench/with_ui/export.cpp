@@ -1,8 +1,8 @@
 #include "app/bench/with_ui/export.h"
 
+#include "app/bench/console_runs/export_run.h"
 #include "app/bench/measurements/desk_place.h"
-#include "ui/bench/export_run.h"
-#include "ui/db/worker.h"
+#include "ui/toolkit/db/worker.h"
 
 #include <QApplication>
 #include <QTemporaryDir>

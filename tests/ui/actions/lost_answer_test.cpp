@@ -3,7 +3,7 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
-#include "ui/payments/payments_page.h"
+#include "ui/pages/transactions/payments/payments_page.h"
 #include "ui/records/actions/request_store.h"
 #include "ui/shell/appearance.h"
 

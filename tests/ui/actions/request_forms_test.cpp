@@ -4,7 +4,7 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
-#include "ui/actions/approvals_page.h"
+#include "ui/pages/inbox/approvals/approvals_page.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_subject.h"
 #include "ui/records/actions/bulk_view.h"

@@ -4,7 +4,7 @@
 #include "tests/support/proxy.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
-#include "ui/db/session.h"
+#include "ui/toolkit/db/session.h"
 
 #include <QSqlDatabase>
 #include <QTest>

@@ -1,6 +1,6 @@
 // A worker's thread does not end while the caller is still waking it.
 #include "tests/support/test_main.h"
-#include "ui/db/last_call.h"
+#include "ui/toolkit/db/last_call.h"
 
 #include <QAbstractEventDispatcher>
 #include <QThread>

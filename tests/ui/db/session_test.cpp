@@ -2,8 +2,8 @@
 #include "tests/support/payment_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
-#include "ui/db/problem.h"
-#include "ui/db/session.h"
+#include "ui/toolkit/db/problem.h"
+#include "ui/toolkit/db/session.h"
 
 #include <QSignalSpy>
 #include <QTest>

@@ -3,7 +3,7 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
-#include "ui/db/task.h"
+#include "ui/toolkit/db/task.h"
 
 #include <QSignalSpy>
 

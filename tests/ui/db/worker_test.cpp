@@ -3,7 +3,7 @@
 #include "tests/support/proxy.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
-#include "ui/db/worker.h"
+#include "ui/toolkit/db/worker.h"
 
 #include <QTest>
 

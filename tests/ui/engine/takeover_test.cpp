@@ -3,7 +3,7 @@
 #include "core/base/json.h"
 #include "tests/support/server_copy.h"
 #include "tests/support/test_main.h"
-#include "ui/db/connection.h"
+#include "ui/toolkit/db/connection.h"
 
 #include <QTest>
 

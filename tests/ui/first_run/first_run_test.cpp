@@ -4,7 +4,7 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_setup.h"
-#include "ui/actions/request_detail.h"
+#include "ui/pages/inbox/approvals/request_detail.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/history/key_history_view.h"
 #include "ui/shell/appearance.h"

@@ -3,10 +3,10 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/handover/handover_page.h"
-#include "ui/records/recovery/work_dialogs.h"
-#include "ui/widgets/inputs/day_field.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/pages/inbox/handover/handover_page.h"
+#include "ui/records/assignments/work_dialogs.h"
+#include "ui/toolkit/widgets/inputs/day_field.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QClipboard>
 #include <QComboBox>

@@ -3,11 +3,11 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/inbox/cause_list.h"
+#include "ui/pages/inbox/cause_list.h"
 #include "ui/records/actions/request_dialog.h"
-#include "ui/records/recovery/work_dialogs.h"
+#include "ui/records/assignments/work_dialogs.h"
 #include "ui/shell/appearance.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QPlainTextEdit>
 

@@ -3,14 +3,14 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/messages/message_dialogs.h"
-#include "ui/messages/message_filter.h"
-#include "ui/messages/messages_page.h"
+#include "ui/pages/metrics/messages/message_dialogs.h"
+#include "ui/pages/metrics/messages/message_filter.h"
+#include "ui/pages/metrics/messages/messages_page.h"
 #include "ui/records/history/history_steps.h"
-#include "ui/shell/alarms.h"
-#include "ui/widgets/tables/record_view.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/moment.h"
+#include "ui/toolkit/texts/alarms.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/moment.h"
 
 #include <QPlainTextEdit>
 #include <QTextDocument>

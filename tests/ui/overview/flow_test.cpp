@@ -2,9 +2,9 @@
 #include "tests/support/staged_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
-#include "ui/overview/flow_page.h"
-#include "ui/overview/overview_page.h"
-#include "ui/widgets/panels/rail.h"
+#include "ui/pages/overview/flow_page.h"
+#include "ui/pages/overview/overview_page.h"
+#include "ui/toolkit/widgets/panels/rail.h"
 
 #include <QAbstractButton>
 

@@ -1,8 +1,8 @@
 // What a console asks of the database while nobody uses it.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
-#include "ui/charts/history_reader.h"
 #include "ui/shell/alarm_notifier.h"
+#include "ui/toolkit/charts/history_reader.h"
 
 #include <QSignalSpy>
 

@@ -5,11 +5,11 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
-#include "ui/overview/overview_page.h"
+#include "ui/pages/overview/overview_page.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/standing_bands.h"
-#include "ui/widgets/inputs/field.h"
+#include "ui/toolkit/widgets/inputs/field.h"
 
 #include <QSettings>
 #include <QTest>

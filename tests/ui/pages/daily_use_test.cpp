@@ -3,14 +3,14 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_setup.h"
-#include "ui/actions/request_detail.h"
+#include "ui/pages/inbox/approvals/request_detail.h"
 #include "ui/records/history/event_words.h"
 #include "ui/records/history/history_steps.h"
 #include "ui/records/overview/overview_words.h"
 #include "ui/records/payments/customer_words.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/widgets/panels/inspector_header.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/toolkit/widgets/panels/inspector_header.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QMenu>
 #include <QScrollBar>

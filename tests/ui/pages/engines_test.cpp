@@ -1,7 +1,7 @@
 // The Engines page, with a loopback server in the place of an engine's admin port.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
-#include "ui/engine/engines_page.h"
+#include "ui/pages/metrics/engines/engines_page.h"
 
 #include <QTcpServer>
 #include <QTcpSocket>

@@ -5,12 +5,12 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_watchdog.h"
-#include "ui/actions/request_detail.h"
-#include "ui/actions/request_list.h"
-#include "ui/payments/payments_page.h"
-#include "ui/widgets/inputs/action_bar.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/pages/inbox/approvals/request_detail.h"
+#include "ui/pages/inbox/approvals/request_list.h"
+#include "ui/pages/transactions/payments/payments_page.h"
+#include "ui/toolkit/widgets/inputs/action_bar.h"
+#include "ui/toolkit/widgets/tables/record_table.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QTest>
 

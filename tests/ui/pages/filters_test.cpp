@@ -1,11 +1,11 @@
 // The point-and-click filters, the ready-made views and bad filters, on every list that has a typed filter.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
-#include "ui/lists/choice_box.h"
-#include "ui/lists/filter_panel.h"
-#include "ui/lists/list_page.h"
-#include "ui/reconciliation/cases/cases_panel.h"
-#include "ui/widgets/inputs/day_field.h"
+#include "ui/pages/books/reconciliation/cases/cases_panel.h"
+#include "ui/toolkit/lists/choice_box.h"
+#include "ui/toolkit/lists/filter_panel.h"
+#include "ui/toolkit/lists/list_page.h"
+#include "ui/toolkit/widgets/inputs/day_field.h"
 
 #include <QAbstractItemView>
 #include <QCalendarWidget>

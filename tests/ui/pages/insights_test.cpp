@@ -1,15 +1,15 @@
 // The Insights page: its periods, its figures, the payments behind them and its export.
 #include "tests/support/staged_seed.h"
 #include "tests/ui/reports/export_fixture.h"
-#include "ui/insights/insights_page.h"
-#include "ui/payments/payments_page.h"
+#include "ui/pages/books/insights/insights_page.h"
+#include "ui/pages/transactions/payments/payments_page.h"
 #include "ui/records/days/period_picker.h"
 #include "ui/shell/appearance.h"
-#include "ui/widgets/diagrams/metric_tile.h"
-#include "ui/widgets/inputs/count_tabs.h"
-#include "ui/widgets/inputs/day_field.h"
-#include "ui/widgets/tables/record_view.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/diagrams/metric_tile.h"
+#include "ui/toolkit/widgets/inputs/count_tabs.h"
+#include "ui/toolkit/widgets/inputs/day_field.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QScopeGuard>
 

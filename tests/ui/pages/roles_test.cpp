@@ -3,15 +3,15 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
-#include "ui/actions/request_detail.h"
-#include "ui/actions/request_list.h"
-#include "ui/ledger/account_detail.h"
-#include "ui/ledger/accounts_page.h"
+#include "ui/pages/accounts/account_detail.h"
+#include "ui/pages/accounts/accounts_page.h"
+#include "ui/pages/inbox/approvals/request_detail.h"
+#include "ui/pages/inbox/approvals/request_list.h"
 #include "ui/records/actions/request_dialog.h"
-#include "ui/records/recovery/work_dialogs.h"
-#include "ui/widgets/inputs/action_bar.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/records/assignments/work_dialogs.h"
+#include "ui/toolkit/widgets/inputs/action_bar.h"
+#include "ui/toolkit/widgets/tables/record_table.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QComboBox>
 #include <QPlainTextEdit>

@@ -3,11 +3,11 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/lists/list_page.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/history/history_steps.h"
-#include "ui/widgets/diagrams/flow_diagram.h"
-#include "ui/widgets/inputs/action_bar.h"
+#include "ui/toolkit/lists/list_page.h"
+#include "ui/toolkit/widgets/diagrams/flow_diagram.h"
+#include "ui/toolkit/widgets/inputs/action_bar.h"
 
 #include <QMenu>
 #include <QPlainTextEdit>

@@ -9,7 +9,7 @@
 #include "tests/support/ui_screens.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/standing_bands.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QAbstractButton>
 #include <QAbstractScrollArea>

@@ -2,8 +2,8 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/payments/payments_page.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/pages/transactions/payments/payments_page.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 using namespace tekil::test;
 using namespace tekil::ui;

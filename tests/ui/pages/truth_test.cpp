@@ -2,9 +2,8 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/actions/request_detail.h"
-#include "ui/lists/list_page.h"
-#include "ui/reconciliation/cases/case_detail.h"
+#include "ui/pages/books/reconciliation/cases/case_detail.h"
+#include "ui/pages/inbox/approvals/request_detail.h"
 #include "ui/records/actions/effect_view.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/history/history_steps.h"
@@ -13,8 +12,9 @@
 #include "ui/records/payments/customer_block.h"
 #include "ui/records/payments/customer_words.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/widgets/inputs/action_bar.h"
-#include "ui/widgets/panels/facts_list.h"
+#include "ui/toolkit/lists/list_page.h"
+#include "ui/toolkit/widgets/inputs/action_bar.h"
+#include "ui/toolkit/widgets/panels/facts_list.h"
 
 #include <QAbstractItemView>
 #include <QComboBox>

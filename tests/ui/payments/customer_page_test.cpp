@@ -3,11 +3,11 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/customers/customers_page.h"
+#include "ui/pages/customers/customers_page.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/find_box.h"
 #include "ui/shell/top_bar.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 using namespace tekil;
 using namespace tekil::test;

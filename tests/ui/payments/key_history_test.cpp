@@ -7,7 +7,7 @@
 #include "tests/support/ui_screens.h"
 #include "ui/records/history/balance_bars.h"
 #include "ui/records/history/key_history_view.h"
-#include "ui/widgets/diagrams/state_diagram.h"
+#include "ui/toolkit/widgets/diagrams/state_diagram.h"
 
 using namespace tekil::test;
 using namespace tekil::ui;

@@ -7,7 +7,7 @@
 #include "ui/records/operation/link_list.h"
 #include "ui/records/payments/customer_words.h"
 #include "ui/shell/find_box.h"
-#include "ui/widgets/inputs/field.h"
+#include "ui/toolkit/widgets/inputs/field.h"
 
 using namespace tekil::test;
 using namespace tekil::ui;

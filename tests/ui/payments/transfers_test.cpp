@@ -1,18 +1,18 @@
 // Transfers and withdrawals, as operators meet them on every page of the console.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
-#include "ui/actions/request_detail.h"
-#include "ui/inbox/inbox_source.h"
-#include "ui/ledger/account_detail.h"
-#include "ui/reconciliation/cases/case_detail.h"
+#include "ui/pages/accounts/account_detail.h"
+#include "ui/pages/books/reconciliation/cases/case_detail.h"
+#include "ui/pages/books/reports/report.h"
+#include "ui/pages/inbox/approvals/request_detail.h"
+#include "ui/pages/inbox/inbox_source.h"
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/assignments/work_dialogs.h"
 #include "ui/records/history/history_steps.h"
 #include "ui/records/operation/link_list.h"
-#include "ui/records/recovery/work_dialogs.h"
-#include "ui/reports/report.h"
-#include "ui/widgets/inputs/count_tabs.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/inputs/count_tabs.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QComboBox>
 #include <QPlainTextEdit>

@@ -3,10 +3,10 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/reconciliation/cases/cases_panel.h"
-#include "ui/reconciliation/files/files_panel.h"
+#include "ui/pages/books/reconciliation/cases/cases_panel.h"
+#include "ui/pages/books/reconciliation/files/files_panel.h"
+#include "ui/pages/transactions/disputes_page.h"
 #include "ui/records/actions/dispute_fields.h"
-#include "ui/transactions/disputes_page.h"
 
 #include <QComboBox>
 #include <QLineEdit>

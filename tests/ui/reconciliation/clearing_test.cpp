@@ -3,9 +3,9 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/reconciliation/clearing/clearing_panel.h"
-#include "ui/widgets/inputs/action_bar.h"
-#include "ui/widgets/tables/record_table.h"
+#include "ui/pages/books/reconciliation/clearing/clearing_panel.h"
+#include "ui/toolkit/widgets/inputs/action_bar.h"
+#include "ui/toolkit/widgets/tables/record_table.h"
 
 using namespace tekil;
 using namespace tekil::test;

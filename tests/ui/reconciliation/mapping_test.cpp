@@ -6,12 +6,12 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/workbook_bytes.h"
-#include "ui/reconciliation/imports/import_panel.h"
-#include "ui/reconciliation/mapping/formats_panel.h"
-#include "ui/reconciliation/mapping/mapping_dialog.h"
-#include "ui/reconciliation/mapping/mapping_grid.h"
-#include "ui/reconciliation/mapping/values_panel.h"
-#include "ui/widgets/inputs/action_bar.h"
+#include "ui/pages/books/reconciliation/imports/import_panel.h"
+#include "ui/pages/books/reconciliation/mapping/formats_panel.h"
+#include "ui/pages/books/reconciliation/mapping/mapping_dialog.h"
+#include "ui/pages/books/reconciliation/mapping/mapping_grid.h"
+#include "ui/pages/books/reconciliation/mapping/values_panel.h"
+#include "ui/toolkit/widgets/inputs/action_bar.h"
 
 #include <QFile>
 #include <QLineEdit>

@@ -3,15 +3,15 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/lists/scope_chips.h"
-#include "ui/reconciliation/payouts/payout_detail.h"
-#include "ui/reconciliation/payouts/payouts_panel.h"
+#include "ui/pages/books/reconciliation/payouts/payout_detail.h"
+#include "ui/pages/books/reconciliation/payouts/payouts_panel.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/shell/appearance.h"
-#include "ui/widgets/inputs/action_bar.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/table_notice.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/lists/scope_chips.h"
+#include "ui/toolkit/widgets/inputs/action_bar.h"
+#include "ui/toolkit/widgets/tables/record_table.h"
+#include "ui/toolkit/widgets/tables/table_notice.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QComboBox>
 #include <QJsonArray>

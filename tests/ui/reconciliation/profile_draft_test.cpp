@@ -1,8 +1,8 @@
 // From a mapping to a profile's text, without a window.
 #include "tests/support/test_main.h"
-#include "ui/reconciliation/mapping/mapping_rules.h"
-#include "ui/reconciliation/mapping/profile_draft.h"
-#include "ui/reconciliation/mapping/toml_writer.h"
+#include "ui/pages/books/reconciliation/mapping/mapping_rules.h"
+#include "ui/pages/books/reconciliation/mapping/profile_draft.h"
+#include "ui/pages/books/reconciliation/mapping/toml_writer.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -3,8 +3,8 @@
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
 #include "tests/ui/reports/export_fixture.h"
-#include "ui/audit/audit_dialogs.h"
-#include "ui/audit/audit_page.h"
+#include "ui/pages/audit/audit_dialogs.h"
+#include "ui/pages/audit/audit_page.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace tekil::test;

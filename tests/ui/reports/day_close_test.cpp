@@ -3,14 +3,14 @@
 #include "tests/support/process.h"
 #include "tests/support/ui_screens.h"
 #include "tests/ui/reports/export_fixture.h"
-#include "ui/actions/approvals_page.h"
-#include "ui/days/days_page.h"
+#include "ui/pages/books/days/days_page.h"
+#include "ui/pages/inbox/approvals/approvals_page.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/assignments/work_dialogs.h"
 #include "ui/records/days/account_names.h"
-#include "ui/records/recovery/work_dialogs.h"
 #include "ui/shell/appearance.h"
-#include "ui/widgets/inputs/count_tabs.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/inputs/count_tabs.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QComboBox>
 #include <QJsonArray>

@@ -3,7 +3,7 @@
 
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
-#include "ui/exports/task_dialog.h"
+#include "ui/toolkit/exports/task_dialog.h"
 
 #include <QFileDialog>
 #include <QTemporaryDir>

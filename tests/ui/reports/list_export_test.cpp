@@ -1,9 +1,9 @@
 // The Export button of lists: content, masking, the audit entry, cancellation and failures.
 #include "tests/ui/reports/export_fixture.h"
-#include "ui/ledger/account_detail.h"
-#include "ui/lists/list_page.h"
-#include "ui/reconciliation/files/file_detail.h"
-#include "ui/widgets/text/csv.h"
+#include "ui/pages/accounts/account_detail.h"
+#include "ui/pages/books/reconciliation/files/file_detail.h"
+#include "ui/toolkit/lists/list_page.h"
+#include "ui/toolkit/widgets/text/csv.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace tekil::test;

@@ -1,10 +1,10 @@
 // The reports against figures worked out by hand. Istanbul's 5 March begins on 4 March at 21:00 UTC.
 #include "tests/support/process.h"
 #include "tests/ui/reports/export_fixture.h"
-#include "ui/reports/reports_page.h"
-#include "ui/widgets/inputs/day_field.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/pages/books/reports/reports_page.h"
+#include "ui/toolkit/widgets/inputs/day_field.h"
+#include "ui/toolkit/widgets/tables/record_table.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace tekil::test;

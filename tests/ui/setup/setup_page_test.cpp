@@ -5,13 +5,13 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_setup.h"
-#include "ui/actions/request_detail.h"
-#include "ui/setup/setup_dialog.h"
-#include "ui/setup/setup_page.h"
-#include "ui/setup/setup_panel.h"
+#include "ui/pages/inbox/approvals/request_detail.h"
+#include "ui/pages/setup/setup_dialog.h"
+#include "ui/pages/setup/setup_page.h"
+#include "ui/pages/setup/setup_panel.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/news_band.h"
-#include "ui/widgets/tables/change_table.h"
+#include "ui/toolkit/widgets/tables/change_table.h"
 
 using namespace tekil;
 using namespace tekil::test;

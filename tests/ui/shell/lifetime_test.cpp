@@ -1,9 +1,9 @@
 // Widgets that are deleted while something else still refers to them.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
-#include "ui/lists/filter_panel.h"
-#include "ui/lists/list_page.h"
 #include "ui/shell/appearance.h"
+#include "ui/toolkit/lists/filter_panel.h"
+#include "ui/toolkit/lists/list_page.h"
 
 using namespace tekil::test;
 using namespace tekil::ui;

@@ -2,10 +2,10 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
-#include "ui/lists/list_page.h"
-#include "ui/lists/tabbed_page.h"
 #include "ui/shell/appearance.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/toolkit/lists/list_page.h"
+#include "ui/toolkit/lists/tabbed_page.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 using namespace tekil;
 using namespace tekil::test;

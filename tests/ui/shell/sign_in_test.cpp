@@ -6,7 +6,7 @@
 #include "ui/shell/appearance.h"
 #include "ui/shell/connections.h"
 #include "ui/shell/sign_in_page.h"
-#include "ui/widgets/panels/message_band.h"
+#include "ui/toolkit/widgets/panels/message_band.h"
 
 #include <QFile>
 #include <QSettings>

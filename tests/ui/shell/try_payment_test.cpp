@@ -2,7 +2,7 @@
 #include "tests/support/test_main.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/setup/try_payment.h"
-#include "ui/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 
 #include <QTest>
 

@@ -3,11 +3,11 @@
 #include "tests/support/ui_console.h"
 #include "tests/ui/walk/confined_demo.h"
 #include "tests/ui/walk/operators.h"
-#include "ui/actions/request_detail.h"
+#include "ui/pages/books/reports/report.h"
+#include "ui/pages/inbox/approvals/request_detail.h"
 #include "ui/records/history/key_history_view.h"
-#include "ui/reports/report.h"
 #include "ui/shell/appearance.h"
-#include "ui/widgets/panels/inspector_header.h"
+#include "ui/toolkit/widgets/panels/inspector_header.h"
 
 #include <QTabBar>
 

@@ -4,13 +4,13 @@
 #include "tests/support/ui_setup.h"
 #include "tests/ui/walk/confined_demo.h"
 #include "tests/ui/walk/operators.h"
-#include "ui/actions/request_detail.h"
-#include "ui/overview/demo_jobs.h"
+#include "ui/pages/inbox/approvals/request_detail.h"
+#include "ui/pages/overview/demo_jobs.h"
 #include "ui/records/history/key_history_view.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/demo_menu.h"
 #include "ui/shell/setup/try_payment.h"
-#include "ui/widgets/inputs/form_dialog.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
 
 #include <QMenu>
 #include <QTreeWidget>

@@ -1,7 +1,7 @@
 #include "tests/ui/walk/gestures.h"
 
 #include "tests/ui/walk/input.h"
-#include "ui/widgets/inputs/form_dialog.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>

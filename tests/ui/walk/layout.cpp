@@ -3,11 +3,11 @@
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
 #include "tests/ui/walk/input.h"
-#include "ui/ledger/account_detail.h"
-#include "ui/lists/list_page.h"
-#include "ui/lists/tabbed_page.h"
+#include "ui/pages/accounts/account_detail.h"
 #include "ui/shell/appearance.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/toolkit/lists/list_page.h"
+#include "ui/toolkit/lists/tabbed_page.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QCoreApplication>
 #include <QHeaderView>

@@ -1,9 +1,9 @@
 #include "tests/ui/walk/targets.h"
 
-#include "ui/shell/desk_page.h"
 #include "ui/shell/sign_in_page.h"
 #include "ui/shell/top_bar.h"
-#include "ui/widgets/panels/rail.h"
+#include "ui/toolkit/page/desk_page.h"
+#include "ui/toolkit/widgets/panels/rail.h"
 
 #include <QAbstractButton>
 #include <QHeaderView>

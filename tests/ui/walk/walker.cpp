@@ -6,7 +6,7 @@
 #include "tests/ui/walk/operators.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/demo_start_page.h"
-#include "ui/widgets/inputs/form_dialog.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
 
 #include <QFileDialog>
 #include <QScopedValueRollback>

@@ -1,6 +1,6 @@
 // Amounts as people type them: one notation, refused rather than guessed, read back in words.
 #include "tests/support/test_main.h"
-#include "ui/widgets/text/amount_reading.h"
+#include "ui/toolkit/widgets/text/amount_reading.h"
 
 #include <QTest>
 

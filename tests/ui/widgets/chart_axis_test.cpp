@@ -1,8 +1,8 @@
 // Chart ticks and series colours, without a window.
 #include "tests/support/test_main.h"
-#include "ui/charts/axis.h"
-#include "ui/charts/plot.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/charts/axis.h"
+#include "ui/toolkit/charts/plot.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QDateTime>
 #include <QTest>

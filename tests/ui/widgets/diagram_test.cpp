@@ -4,9 +4,9 @@
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
 #include "tests/support/ui_screens.h"
-#include "ui/inbox/cause_list.h"
-#include "ui/widgets/diagrams/state_diagram.h"
-#include "ui/widgets/text/figures.h"
+#include "ui/pages/inbox/cause_list.h"
+#include "ui/toolkit/widgets/diagrams/state_diagram.h"
+#include "ui/toolkit/widgets/text/figures.h"
 
 #include <QAbstractButton>
 #include <QGridLayout>

@@ -5,7 +5,7 @@
 #include "tests/support/ui_misread.h"
 #include "ui/records/overview/overview_words.h"
 #include "ui/shell/appearance.h"
-#include "ui/widgets/diagrams/flow_diagram.h"
+#include "ui/toolkit/widgets/diagrams/flow_diagram.h"
 
 #include <QAbstractButton>
 #include <QTest>

@@ -1,7 +1,7 @@
 // How numbers, money and times are written in both languages.
 #include "tests/support/test_main.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/moment.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/moment.h"
 
 #include <QTest>
 

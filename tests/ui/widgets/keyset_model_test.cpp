@@ -1,6 +1,6 @@
 // The window over a table of any size: its bounds, its answers out of time, and what a refresh leaves alone.
 #include "tests/support/test_main.h"
-#include "ui/db/keyset_model.h"
+#include "ui/toolkit/db/keyset_model.h"
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>

@@ -2,8 +2,8 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/ui/widgets/sample_records.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/record_view.h"
+#include "ui/toolkit/widgets/tables/record_table.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QCoreApplication>
 #include <QScrollBar>

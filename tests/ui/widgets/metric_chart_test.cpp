@@ -2,8 +2,8 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_contrast.h"
-#include "ui/charts/metric_chart.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/charts/metric_chart.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QTest>
 

@@ -3,11 +3,11 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
-#include "ui/lists/saved_views.h"
 #include "ui/records/overview/books_line.h"
-#include "ui/widgets/diagrams/metric_tile.h"
-#include "ui/widgets/inputs/count_tabs.h"
-#include "ui/widgets/inputs/field.h"
+#include "ui/toolkit/lists/saved_views.h"
+#include "ui/toolkit/widgets/diagrams/metric_tile.h"
+#include "ui/toolkit/widgets/inputs/count_tabs.h"
+#include "ui/toolkit/widgets/inputs/field.h"
 
 #include <QTest>
 #include <QTextDocumentFragment>

@@ -4,11 +4,11 @@
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
 #include "tests/ui/widgets/sample_records.h"
-#include "ui/widgets/inputs/controls.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/record_view.h"
-#include "ui/widgets/tables/table_notice.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/tables/record_table.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
+#include "ui/toolkit/widgets/tables/table_notice.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QAbstractItemModelTester>
 #include <QAccessible>

@@ -1,7 +1,7 @@
 // Payments as a page would have them, for the tests of the table and for the gallery.
 #pragma once
 
-#include "ui/widgets/tables/record_model.h"
+#include "ui/toolkit/widgets/tables/record_model.h"
 
 namespace tekil::ui {
 

@@ -1,8 +1,8 @@
 // The tokens keep their contrast, and a tree that is not current loses its colour.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
-#include "ui/widgets/theme/state_shape.h"
-#include "ui/widgets/theme/theme.h"
+#include "ui/toolkit/widgets/theme/state_shape.h"
+#include "ui/toolkit/widgets/theme/theme.h"
 
 #include <QApplication>
 #include <QFontInfo>

@@ -1,6 +1,6 @@
 #include "ui/records/actions/action_kinds.h"
 
-#include "ui/widgets/text/metric_text.h"
+#include "ui/toolkit/widgets/text/metric_text.h"
 
 #include <QCoreApplication>
 

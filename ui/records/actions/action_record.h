@@ -2,10 +2,10 @@
 #pragma once
 
 #include "core/base/action_words.h"
-#include "ui/db/session.h"
 #include "ui/records/payments/payment_cost.h"
 #include "ui/records/transfers/withdrawal_review.h"
-#include "ui/widgets/tables/record_model.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/widgets/tables/record_model.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

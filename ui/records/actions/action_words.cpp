@@ -6,10 +6,10 @@
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/setup_text.h"
 #include "ui/records/cases/case_kinds.h"
-#include "ui/shell/act_words.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/metric_text.h"
-#include "ui/widgets/text/moment.h"
+#include "ui/toolkit/texts/act_words.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/metric_text.h"
+#include "ui/toolkit/widgets/text/moment.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -4,8 +4,8 @@
 
 #include "ui/records/actions/action_kinds.h"
 #include "ui/records/actions/action_record.h"
-#include "ui/widgets/tables/change_table.h"
-#include "ui/widgets/theme/state_shape.h"
+#include "ui/toolkit/widgets/tables/change_table.h"
+#include "ui/toolkit/widgets/theme/state_shape.h"
 
 namespace tekil::ui::actions {
 

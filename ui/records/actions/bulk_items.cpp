@@ -3,8 +3,8 @@
 #include "core/base/currency.h"
 #include "ui/records/actions/action_kinds.h"
 #include "ui/records/actions/provider_evidence.h"
-#include "ui/shell/act_words.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/texts/act_words.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 

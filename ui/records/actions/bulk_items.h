@@ -1,7 +1,7 @@
 // The payments of a bulk request, as its preview and console.action_items list them, and their texts.
 #pragma once
 
-#include "ui/widgets/tables/snapshot_model.h"
+#include "ui/toolkit/widgets/tables/snapshot_model.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

@@ -1,7 +1,7 @@
 #include "ui/records/actions/bulk_subject.h"
 
 #include "ui/records/actions/reason_dialog.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QCoreApplication>

@@ -1,15 +1,15 @@
 #include "ui/records/actions/bulk_view.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
-#include "ui/db/problem.h"
 #include "ui/records/actions/provider_evidence.h"
-#include "ui/widgets/inputs/controls.h"
-#include "ui/widgets/panels/facts_list.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/record_view.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/db/problem.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/panels/facts_list.h"
+#include "ui/toolkit/widgets/tables/record_table.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QJsonDocument>

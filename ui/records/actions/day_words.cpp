@@ -1,7 +1,7 @@
 #include "ui/records/actions/day_words.h"
 
-#include "ui/widgets/text/day.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/day.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>

@@ -1,7 +1,7 @@
 // Texts of the day close that its page and its requests share.
 #pragma once
 
-#include "ui/widgets/tables/change_table.h"
+#include "ui/toolkit/widgets/tables/change_table.h"
 
 #include <QJsonObject>
 

@@ -9,7 +9,7 @@
 #include "ui/records/actions/setup_text.h"
 #include "ui/records/days/account_names.h"
 #include "ui/records/operation/operation.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/records/actions/action_record.h"
-#include "ui/widgets/tables/change_table.h"
+#include "ui/toolkit/widgets/tables/change_table.h"
 
 namespace tekil::ui::actions {
 

@@ -2,8 +2,8 @@
 // Files may be large, disks and wires slow: the GUI thread reads, writes and counts none of them.
 #include "ui/records/actions/evidence_file.h"
 
-#include "ui/db/aside.h"
 #include "ui/records/actions/request_store.h"
+#include "ui/toolkit/db/aside.h"
 
 #include <QCryptographicHash>
 #include <QDesktopServices>

@@ -2,10 +2,10 @@
 
 #include "core/base/currency.h"
 #include "sql_console.h"
-#include "ui/db/list_query.h"
 #include "ui/records/days/account_names.h"
 #include "ui/records/days/business_day.h"
-#include "ui/widgets/inputs/day_field.h"
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/widgets/inputs/day_field.h"
 
 #include <QComboBox>
 #include <QCoreApplication>

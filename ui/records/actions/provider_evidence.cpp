@@ -3,8 +3,8 @@
 #include "core/base/currency.h"
 #include "ui/records/actions/day_words.h"
 #include "ui/records/cases/case_kinds.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/theme/state_shape.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/theme/state_shape.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>

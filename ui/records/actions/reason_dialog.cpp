@@ -2,7 +2,7 @@
 #include "ui/records/actions/reason_dialog.h"
 
 #include "ui/records/actions/action_words.h"
-#include "ui/widgets/theme/tekil_style.h"
+#include "ui/toolkit/widgets/theme/tekil_style.h"
 
 #include <QPainter>
 #include <QPlainTextEdit>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/records/actions/action_record.h"
-#include "ui/widgets/inputs/form_dialog.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
 
 class QPlainTextEdit;
 

@@ -9,8 +9,8 @@
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/evidence/evidence_view.h"
-#include "ui/shell/act_words.h"
-#include "ui/widgets/tables/change_table.h"
+#include "ui/toolkit/texts/act_words.h"
+#include "ui/toolkit/widgets/tables/change_table.h"
 
 #include <QBoxLayout>
 #include <QComboBox>

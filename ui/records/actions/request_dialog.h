@@ -4,8 +4,8 @@
 #include "ui/records/actions/action_kinds.h"
 #include "ui/records/actions/request_fields.h"
 #include "ui/records/actions/request_store.h"
-#include "ui/widgets/inputs/form_dialog.h"
-#include "ui/widgets/text/amount_reading.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
+#include "ui/toolkit/widgets/text/amount_reading.h"
 
 #include <QTimer>
 

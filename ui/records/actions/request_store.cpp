@@ -2,10 +2,10 @@
 #include "ui/records/actions/request_store.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_items.h"
-#include "ui/records/recovery/work_page.h"
+#include "ui/records/assignments/work_page.h"
+#include "ui/toolkit/db/list_query.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

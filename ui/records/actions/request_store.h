@@ -1,8 +1,8 @@
 // Requests to and from SQL: the statements of sql/console/actions with their values, and what their rows mean.
 #pragma once
 
-#include "ui/db/acts.h"
 #include "ui/records/actions/action_record.h"
+#include "ui/toolkit/db/acts.h"
 
 namespace tekil::ui::actions {
 

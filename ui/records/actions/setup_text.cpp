@@ -1,9 +1,9 @@
 #include "ui/records/actions/setup_text.h"
 
 #include "ui/records/actions/action_words.h"
-#include "ui/shell/setup/setup_fields.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/metric_text.h"
+#include "ui/toolkit/texts/setup_fields.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/metric_text.h"
 
 #include <QCoreApplication>
 

@@ -1,7 +1,7 @@
 // Setup changes in words: for forms, and for the approver.
 #pragma once
 
-#include "ui/widgets/tables/change_table.h"
+#include "ui/toolkit/widgets/tables/change_table.h"
 
 #include <QJsonObject>
 

@@ -1,8 +1,8 @@
 // The ledger's time zone, in which Day close, Reports and Insights count days.
 #pragma once
 
-#include "ui/db/session.h"
-#include "ui/widgets/text/day.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/widgets/text/day.h"
 
 #include <QTimeZone>
 

@@ -1,8 +1,8 @@
 #include "ui/records/days/period_picker.h"
 
-#include "ui/widgets/inputs/day_field.h"
-#include "ui/widgets/text/language_change.h"
-#include "ui/widgets/theme/theme.h"
+#include "ui/toolkit/widgets/inputs/day_field.h"
+#include "ui/toolkit/widgets/text/language_change.h"
+#include "ui/toolkit/widgets/theme/theme.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>

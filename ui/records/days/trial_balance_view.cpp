@@ -1,12 +1,12 @@
 #include "ui/records/days/trial_balance_view.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
-#include "ui/exports/task_dialog.h"
 #include "ui/records/days/account_names.h"
-#include "ui/widgets/tables/record_view.h"
-#include "ui/widgets/tables/snapshot_model.h"
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/exports/task_dialog.h"
+#include "ui/toolkit/widgets/tables/record_view.h"
+#include "ui/toolkit/widgets/tables/snapshot_model.h"
+#include "ui/toolkit/widgets/text/language_change.h"
 
 namespace tekil::ui::days {
 

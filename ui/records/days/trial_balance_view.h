@@ -1,8 +1,8 @@
 // The trial balance of one or more days, closed or open. Open days can take long to sum, so it is read once, in a task.
 #pragma once
 
-#include "ui/db/task.h"
-#include "ui/widgets/tables/record_table.h"
+#include "ui/toolkit/db/task.h"
+#include "ui/toolkit/widgets/tables/record_table.h"
 
 namespace tekil::ui {
 class SnapshotModel;

@@ -1,9 +1,9 @@
 #include "ui/records/evidence/evidence_view.h"
 
 #include "ui/records/actions/provider_evidence.h"
-#include "ui/widgets/inputs/controls.h"
-#include "ui/widgets/text/language_change.h"
-#include "ui/widgets/theme/state_shape.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/text/language_change.h"
+#include "ui/toolkit/widgets/theme/state_shape.h"
 
 #include <QBoxLayout>
 #include <QJsonObject>

@@ -1,9 +1,9 @@
 #include "ui/records/history/balance_bars.h"
 
 #include "ui/records/history/history_steps.h"
-#include "ui/widgets/text/figures.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/theme/money_colors.h"
+#include "ui/toolkit/widgets/text/figures.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/theme/money_colors.h"
 
 #include <QPainter>
 

@@ -5,7 +5,7 @@
 #include "ui/records/history/history_steps.h"
 #include "ui/records/operation/dispute_text.h"
 #include "ui/records/operation/revision_text.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

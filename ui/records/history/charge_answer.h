@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/records/payments/payment_record.h"
-#include "ui/widgets/panels/message_band.h"
+#include "ui/toolkit/widgets/panels/message_band.h"
 
 namespace tekil::ui::history {
 

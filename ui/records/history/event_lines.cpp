@@ -3,8 +3,8 @@
 #include "ui/records/history/event_words.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/records/payments/stage_words.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/refusal_text.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/refusal_text.h"
 
 #include <QCoreApplication>
 

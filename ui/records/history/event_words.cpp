@@ -8,9 +8,9 @@
 #include "ui/records/payments/payment_words.h"
 #include "ui/records/payments/stage_words.h"
 #include "ui/records/transfers/movement_text.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/moment.h"
-#include "ui/widgets/text/refusal_text.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/moment.h"
+#include "ui/toolkit/widgets/text/refusal_text.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -2,7 +2,7 @@
 
 #include "ui/records/history/event_lines.h"
 #include "ui/records/history/event_words.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 

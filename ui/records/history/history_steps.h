@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/records/payments/payment_record.h"
-#include "ui/widgets/diagrams/sequence_diagram.h"
+#include "ui/toolkit/widgets/diagrams/sequence_diagram.h"
 
 namespace tekil::ui::history {
 

@@ -1,9 +1,9 @@
 #include "ui/records/history/key_history_dialog.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
-#include "ui/db/problem.h"
 #include "ui/records/history/key_history_view.h"
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/db/problem.h"
 
 #include <QBoxLayout>
 

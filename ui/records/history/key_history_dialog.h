@@ -1,8 +1,8 @@
 // Every request under one idempotency key, for a key that may have no payment.
 #pragma once
 
-#include "ui/db/session.h"
-#include "ui/widgets/inputs/form_dialog.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
 
 namespace tekil::ui::history {
 

@@ -1,13 +1,13 @@
 #include "ui/records/history/key_history_view.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
-#include "ui/lists/record_pane.h"
 #include "ui/records/history/balance_bars.h"
 #include "ui/records/history/charge_answer.h"
 #include "ui/records/history/step_details.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/lists/record_pane.h"
+#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QPainter>

@@ -2,9 +2,9 @@
 // is room, the account's money, the ledger entries and the selected step stand beside it.
 #pragma once
 
-#include "ui/db/session.h"
 #include "ui/records/history/history_steps.h"
-#include "ui/widgets/panels/message_band.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/widgets/panels/message_band.h"
 
 class QBoxLayout;
 class QScrollArea;

@@ -2,8 +2,8 @@
 
 #include "ui/records/history/event_words.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/widgets/panels/facts_list.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/panels/facts_list.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QJsonDocument>

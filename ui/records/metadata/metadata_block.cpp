@@ -1,6 +1,6 @@
 #include "ui/records/metadata/metadata_block.h"
 
-#include "ui/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 
 #include <QVBoxLayout>
 

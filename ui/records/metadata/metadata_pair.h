@@ -1,7 +1,7 @@
 // Metadata as the console reads it and searches for it.
 #pragma once
 
-#include "ui/db/connection.h"
+#include "ui/toolkit/db/connection.h"
 
 #include <optional>
 

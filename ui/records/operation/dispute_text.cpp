@@ -1,6 +1,6 @@
 #include "ui/records/operation/dispute_text.h"
 
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 #include <QHash>

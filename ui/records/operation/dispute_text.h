@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/records/payments/payment_record.h"
-#include "ui/widgets/panels/facts_list.h"
+#include "ui/toolkit/widgets/panels/facts_list.h"
 
 namespace tekil::ui::disputes {
 

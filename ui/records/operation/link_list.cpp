@@ -4,7 +4,7 @@
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/cases/case_kinds.h"
 #include "ui/records/operation/operation.h"
-#include "ui/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 
 #include <QBoxLayout>
 

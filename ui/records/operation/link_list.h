@@ -1,7 +1,7 @@
 // Lines of text, each with a button that opens the record that it names.
 #pragma once
 
-#include "ui/db/connection.h"
+#include "ui/toolkit/db/connection.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 #include "ui/records/operation/operation.h"
 
 #include "sql_console.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>

@@ -1,8 +1,8 @@
 // A row of console.record: a payment, refund, transfer, withdrawal or dispute, as lists and search show it.
 #pragma once
 
-#include "ui/db/list_query.h"
-#include "ui/widgets/tables/record_model.h"
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/widgets/tables/record_model.h"
 
 #include <QJsonObject>
 

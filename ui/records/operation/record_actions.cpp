@@ -2,7 +2,7 @@
 
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/dispute_fields.h"
-#include "ui/records/recovery/work_dialogs.h"
+#include "ui/records/assignments/work_dialogs.h"
 
 #include <QClipboard>
 #include <QDesktopServices>

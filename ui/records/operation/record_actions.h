@@ -2,10 +2,10 @@
 // stays visible, with the reason.
 #pragma once
 
+#include "ui/records/assignments/work_store.h"
 #include "ui/records/payments/payment_record.h"
-#include "ui/records/recovery/work_store.h"
-#include "ui/shell/act_words.h"
-#include "ui/widgets/inputs/action_bar.h"
+#include "ui/toolkit/texts/act_words.h"
+#include "ui/toolkit/widgets/inputs/action_bar.h"
 
 namespace tekil::ui {
 

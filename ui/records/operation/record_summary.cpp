@@ -12,8 +12,8 @@
 #include "ui/records/payments/payment_words.h"
 #include "ui/records/payments/reservation_block.h"
 #include "ui/records/transfers/movement_text.h"
-#include "ui/widgets/diagrams/state_diagram.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/diagrams/state_diagram.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QGridLayout>
 #include <QPainter>

@@ -1,9 +1,9 @@
 // One ruled line of 48 px.
 #include "ui/records/overview/books_line.h"
 
-#include "ui/widgets/text/figures.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/theme/icons.h"
+#include "ui/toolkit/widgets/text/figures.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/theme/icons.h"
 
 #include <QPainter>
 

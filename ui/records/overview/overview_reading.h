@@ -1,8 +1,8 @@
 // The Overview's counts, from one snapshot. Money is minor units; instants are microseconds since 1970 UTC.
 #pragma once
 
-#include "ui/db/worker.h"
-#include "ui/widgets/tables/record_model.h"
+#include "ui/toolkit/db/worker.h"
+#include "ui/toolkit/widgets/tables/record_model.h"
 
 #include <QHash>
 #include <QStringList>

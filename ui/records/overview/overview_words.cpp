@@ -1,7 +1,7 @@
 // Nothing here asks the database; everything is made of one reading.
 #include "ui/records/overview/overview_words.h"
 
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/records/overview/overview_reading.h"
-#include "ui/widgets/diagrams/flow_layout.h"
+#include "ui/toolkit/widgets/diagrams/flow_layout.h"
 
 namespace tekil::ui::overview {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/records/payments/payment_record.h"
-#include "ui/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/records/payments/payment_record.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 namespace tekil::ui::payments {
 

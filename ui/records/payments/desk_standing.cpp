@@ -1,10 +1,10 @@
 #include "ui/records/payments/desk_standing.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
 #include "ui/records/payments/payment_record.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/widgets/text/moment.h"
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/widgets/text/moment.h"
 
 #include <QCoreApplication>
 

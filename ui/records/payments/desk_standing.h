@@ -1,8 +1,8 @@
 // How a payment stands on the desk: what was tried to prove an unknown one, who works on it, and what people noted.
 #pragma once
 
-#include "ui/db/session.h"
-#include "ui/widgets/panels/facts_list.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/widgets/panels/facts_list.h"
 
 #include <QJsonObject>
 

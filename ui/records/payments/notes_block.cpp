@@ -1,7 +1,7 @@
 // Who and when in the second ink, then the words as they were written.
 #include "ui/records/payments/notes_block.h"
 
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QVBoxLayout>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/records/payments/desk_standing.h"
-#include "ui/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 
 class QVBoxLayout;
 

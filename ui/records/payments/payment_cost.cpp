@@ -1,6 +1,6 @@
 #include "ui/records/payments/payment_cost.h"
 
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 

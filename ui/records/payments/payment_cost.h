@@ -1,8 +1,8 @@
 // What a payment cost its customer, and the status that follows from it, as tekil.payment_summary computes them.
 #pragma once
 
-#include "ui/db/session.h"
 #include "ui/records/operation/operation.h"
+#include "ui/toolkit/db/session.h"
 
 namespace tekil::ui::payments {
 

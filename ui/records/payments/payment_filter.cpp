@@ -5,8 +5,8 @@
 #include "core/base/payment_state.h"
 #include "core/base/uuid.h"
 #include "ui/records/metadata/metadata_pair.h"
-#include "ui/widgets/text/amount_reading.h"
-#include "ui/widgets/text/day.h"
+#include "ui/toolkit/widgets/text/amount_reading.h"
+#include "ui/toolkit/widgets/text/day.h"
 
 #include <QDate>
 #include <QDateTime>

@@ -2,10 +2,10 @@
 // or a key.
 #pragma once
 
-#include "ui/db/list_query.h"
-#include "ui/lists/filter_syntax.h"
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/theme/state_shape.h"
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/lists/filter_syntax.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/theme/state_shape.h"
 
 #include <QTimeZone>
 

@@ -10,11 +10,11 @@
 #include "ui/records/operation/record_summary.h"
 #include "ui/records/payments/customer_words.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/widgets/inputs/count_tabs.h"
-#include "ui/widgets/panels/facts_list.h"
-#include "ui/widgets/panels/inspector_header.h"
-#include "ui/widgets/panels/message_band.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/inputs/count_tabs.h"
+#include "ui/toolkit/widgets/panels/facts_list.h"
+#include "ui/toolkit/widgets/panels/inspector_header.h"
+#include "ui/toolkit/widgets/panels/message_band.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QClipboard>

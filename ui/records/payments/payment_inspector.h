@@ -1,8 +1,8 @@
 // The record of a payment, refund, transfer, withdrawal or dispute: beside a list, as a page, or in its own window.
 #pragma once
 
-#include "ui/lists/record_pane.h"
 #include "ui/records/operation/record_actions.h"
+#include "ui/toolkit/lists/record_pane.h"
 
 #include <QStackedWidget>
 #include <QTimer>

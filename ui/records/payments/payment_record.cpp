@@ -2,8 +2,8 @@
 #include "ui/records/payments/payment_record.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
 #include "ui/records/actions/request_store.h"
+#include "ui/toolkit/db/list_query.h"
 
 #include <QJsonDocument>
 

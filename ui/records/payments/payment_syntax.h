@@ -1,8 +1,8 @@
 // Connects a parser of payment filters to a list's filter bar.
 #pragma once
 
-#include "ui/lists/filter_bar.h"
 #include "ui/records/payments/payment_words.h"
+#include "ui/toolkit/lists/filter_bar.h"
 
 namespace tekil::ui::payments {
 

@@ -8,8 +8,8 @@
 #include "ui/records/payments/explanation_facts.h"
 #include "ui/records/payments/stage_words.h"
 #include "ui/records/transfers/movement_text.h"
-#include "ui/widgets/text/amount_reading.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/amount_reading.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 

@@ -1,11 +1,11 @@
 // Codes become sentences here and nowhere else, in the reader's language.
 #pragma once
 
-#include "ui/db/problem.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_record.h"
-#include "ui/widgets/panels/entries_block.h"
-#include "ui/widgets/panels/facts_list.h"
+#include "ui/toolkit/db/problem.h"
+#include "ui/toolkit/widgets/panels/entries_block.h"
+#include "ui/toolkit/widgets/panels/facts_list.h"
 
 namespace tekil::ui::payments {
 

@@ -1,9 +1,9 @@
 // Lines of 20 px beside the entries, parted from them by a dashed line.
 #include "ui/records/payments/reservation_block.h"
 
-#include "ui/widgets/text/format.h"
-#include "ui/widgets/text/moment.h"
-#include "ui/widgets/theme/state_shape.h"
+#include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/moment.h"
+#include "ui/toolkit/widgets/theme/state_shape.h"
 
 #include <QFontMetrics>
 #include <QPainter>

@@ -1,7 +1,7 @@
 #include "ui/records/payments/stage_words.h"
 
 #include "ui/records/payments/payment_words.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 

@@ -2,7 +2,7 @@
 
 #include "sql_console.h"
 #include "ui/records/transfers/movement_text.h"
-#include "ui/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/records/operation/operation.h"
-#include "ui/widgets/panels/facts_list.h"
+#include "ui/toolkit/widgets/panels/facts_list.h"
 
 #include <optional>
 

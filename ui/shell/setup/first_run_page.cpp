@@ -1,11 +1,11 @@
 #include "ui/shell/setup/first_run_page.h"
 
-#include "ui/db/session.h"
-#include "ui/shell/act_words.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/setup/secrets.h"
 #include "ui/shell/setup/try_payment.h"
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/texts/act_words.h"
+#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

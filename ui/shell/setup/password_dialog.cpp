@@ -1,9 +1,9 @@
 #include "ui/shell/setup/password_dialog.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
-#include "ui/shell/act_words.h"
 #include "ui/shell/setup/secrets.h"
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/texts/act_words.h"
 
 #include <QBoxLayout>
 

@@ -1,8 +1,8 @@
 // Changes the signed-in operator's own password, after checking the current one with the server.
 #pragma once
 
-#include "ui/db/session.h"
 #include "ui/shell/setup/setup_form.h"
+#include "ui/toolkit/db/session.h"
 
 namespace tekil::ui {
 

@@ -1,6 +1,6 @@
 #include "ui/shell/setup/response_list.h"
 
-#include "ui/widgets/theme/state_shape.h"
+#include "ui/toolkit/widgets/theme/state_shape.h"
 
 #include <QBoxLayout>
 #include <QHeaderView>

@@ -3,7 +3,7 @@
 #include "core/base/api_key.h"
 #include "core/base/digest.h"
 #include "core/base/password.h"
-#include "ui/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 
 #include <QApplication>
 #include <QBoxLayout>

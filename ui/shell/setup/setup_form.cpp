@@ -1,8 +1,8 @@
 #include "ui/shell/setup/setup_form.h"
 
 #include "core/base/currency.h"
-#include "ui/widgets/text/amount_reading.h"
-#include "ui/widgets/text/language_change.h"
+#include "ui/toolkit/widgets/text/amount_reading.h"
+#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

@@ -1,8 +1,8 @@
 // A column of setup fields. It reads them as JSON, marks a wrong one, and never clears what was typed.
 #pragma once
 
-#include "ui/shell/setup/setup_fields.h"
-#include "ui/widgets/inputs/form_dialog.h"
+#include "ui/toolkit/texts/setup_fields.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
 
 #include <optional>
 

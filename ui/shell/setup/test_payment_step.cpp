@@ -2,7 +2,7 @@
 
 #include "ui/shell/setup/secrets.h"
 #include "ui/shell/setup/try_payment.h"
-#include "ui/widgets/theme/theme.h"
+#include "ui/toolkit/widgets/theme/theme.h"
 
 #include <QBoxLayout>
 

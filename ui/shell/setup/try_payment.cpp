@@ -4,7 +4,7 @@
 #include "ui/shell/setup/response_list.h"
 #include "ui/shell/setup/return_page.h"
 #include "ui/shell/setup/secrets.h"
-#include "ui/widgets/panels/message_band.h"
+#include "ui/toolkit/widgets/panels/message_band.h"
 
 #include <QBoxLayout>
 #include <QClipboard>

@@ -1,4 +1,4 @@
-// A survey as JSON, for ui/reconciliation/mapping.
+// A survey as JSON, for ui/pages/books/reconciliation/mapping.
 #include "core/base/json.h"
 #include "core/reconciliation/readers/common/json_list.h"
 #include "core/reconciliation/readers/common/storable.h"

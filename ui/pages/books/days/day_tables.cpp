@@ -1,0 +1,107 @@
+#include "ui/pages/books/days/day_tables.h"
+
+#include "ui/records/actions/day_words.h"
+#include "ui/records/cases/case_kinds.h"
+
+#include <QCoreApplication>
+
+namespace tekil::ui::days {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct DayTables {
+    Q_DECLARE_TR_FUNCTIONS(DayTables)
+};
+
+QVariant textCell(const Row& row, int field)
+{
+    return row.isNull(field) ? QVariant() : QVariant(row.text(field).simplified());
+}
+
+QVariant numberCell(const Row& row, int field)
+{
+    return row.isNull(field) ? QVariant() : QVariant::fromValue<qint64>(row.int64(field));
+}
+
+// The exponent follows the currency.
+QVariant moneyCell(const Row& row, int field, int currency)
+{
+    if (row.isNull(field) || row.isNull(currency))
+        return {};
+    return QVariant::fromValue(Amount{row.int64(field), static_cast<int>(row.int64(currency + 1)), row.text(currency)});
+}
+
+QString itemSubject(const Row& row)
+{
+    const QString kind = row.text(ItemKind), detail = row.text(ItemDetail);
+    QStringList parts{detail, row.text(ItemProvider)};
+    if (row.text(ItemId).startsWith(u"case/"_s))
+        parts.front() = cases::caseWords(detail).name;
+    else if (kind == u"missing_file"_s)
+        parts.front() = actions::dayText(detail);
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
+}
+
+} // namespace
+
+StateWord dayStatus(const QString& code)
+{
+    if (code == u"closed"_s)
+        return {Shape::Completed, DayTables::tr("Closed"), code};
+    if (code == u"requested"_s)
+        return {Shape::Waiting, DayTables::tr("Requested"), code};
+    if (code == u"open"_s)
+        return {Shape::Warning, DayTables::tr("Open"), code};
+    return {Shape::Processing, DayTables::tr("Not ended"), code};
+}
+
+QVector<Column> dayColumns()
+{
+    return {{.id = u"day"_s, .title = DayTables::tr("Day"), .width = 100, .hideable = false, .whole = true},
+            {.id = u"status"_s, .title = DayTables::tr("Status"), .kind = ColumnKind::State, .width = 120},
+            {.id = u"entries"_s,
+             .title = DayTables::tr("Entries"),
+             .kind = ColumnKind::Number,
+             .width = 72,
+             .dropOrder = 1},
+            {.id = u"carried"_s,
+             .title = DayTables::tr("Carried"),
+             .kind = ColumnKind::Number,
+             .width = 84,
+             .dropOrder = 2},
+            {.id = u"zone"_s, .title = DayTables::tr("Time zone"), .width = 128, .dropOrder = 3, .secondary = true},
+            {.id = u"approver"_s, .title = DayTables::tr("Approved by"), .kind = ColumnKind::Person, .dropOrder = 4}};
+}
+
+RecordRow dayRow(const Row& row)
+{
+    return {row.text(0),
+            row.text(0),
+            {actions::dayText(row.text(0)), QVariant::fromValue(dayStatus(row.text(1))), numberCell(row, 2),
+             numberCell(row, 3), row.text(4), textCell(row, 5)}};
+}
+
+QVector<Column> itemColumns()
+{
+    return {
+        {.id = u"kind"_s, .title = DayTables::tr("Item"), .kind = ColumnKind::State, .width = 170, .hideable = false},
+        {.id = u"subject"_s, .title = DayTables::tr("Subject"), .width = 190, .dropOrder = 1},
+        {.id = u"amount"_s, .title = DayTables::tr("Amount"), .kind = ColumnKind::Money, .width = 96},
+        {.id = u"currency"_s, .title = {}, .kind = ColumnKind::Currency, .width = 44},
+        {.id = u"carrier"_s, .title = DayTables::tr("Carried by"), .kind = ColumnKind::Person, .width = 96},
+        {.id = u"note"_s, .title = DayTables::tr("Note"), .width = 160, .dropOrder = 2, .secondary = true}};
+}
+
+SnapshotRecord itemRecord(const Row& row)
+{
+    const StateWord kind{row.isNull(ItemCarriedBy) ? Shape::Warning : Shape::Waiting,
+                         actions::dayItemTitle(row.text(ItemKind)), row.text(ItemKind)};
+    return {row.text(ItemId),
+            {QVariant::fromValue(kind), itemSubject(row), moneyCell(row, ItemAmount, ItemCurrency),
+             row.text(ItemCurrency), textCell(row, ItemCarriedBy), textCell(row, ItemNote)}};
+}
+
+} // namespace tekil::ui::days

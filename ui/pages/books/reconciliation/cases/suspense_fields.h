@@ -1,0 +1,28 @@
+// Where move_suspense sends the money: to an account, or to losses.
+#pragma once
+
+#include "ui/records/actions/request_fields.h"
+#include "ui/toolkit/widgets/inputs/form_dialog.h"
+
+class QComboBox;
+class QLineEdit;
+
+namespace tekil::ui::reconciliation {
+
+class SuspenseFields : public actions::RequestFields {
+    Q_OBJECT
+public:
+    SuspenseFields();
+
+    std::optional<QJsonObject> members() const override;
+    void updateTexts() override;
+
+private:
+    bool isLoss() const;
+
+    QComboBox* m_target;
+    QLineEdit* m_account;
+    FormRow *m_targetRow, *m_accountRow;
+};
+
+} // namespace tekil::ui::reconciliation

@@ -1,0 +1,79 @@
+#include "ui/pages/books/reports/report_form.h"
+
+#include "sql_console.h"
+#include "ui/records/days/business_day.h"
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/db/problem.h"
+
+#include <QBoxLayout>
+#include <QLineEdit>
+#include <QTimer>
+
+namespace tekil::ui::reports {
+
+using namespace Qt::Literals::StringLiterals;
+
+ReportForm::ReportForm(Session* session)
+    : m_session(session), m_period(new PeriodPicker(businessToday(*session))), m_account(new QLineEdit),
+      m_periodRow(new FormRow({}, m_period)), m_accountRow(new FormRow({}, m_account))
+{
+    auto* line = new QHBoxLayout(this);
+    line->setContentsMargins(px(16), px(12), px(16), px(4));
+    line->setSpacing(px(12));
+    m_accountRow->setFixedWidth(px(260));
+    line->addWidget(m_periodRow, 0, Qt::AlignTop);
+    line->addWidget(m_accountRow, 0, Qt::AlignTop);
+    line->addStretch();
+    m_period->choose(PeriodPicker::Preset::ThirtyDays);
+    connect(m_period, &PeriodPicker::chosen, this, &ReportForm::changed);
+    connect(m_period, &PeriodPicker::errorChanged, this, [this](const QString& error) {
+        m_periodRow->setNote(error.isEmpty() ? FieldNote::Kind::Plain : FieldNote::Kind::Wrong, error);
+    });
+    auto* pause = new QTimer(this);
+    pause->setSingleShot(true);
+    pause->setInterval(300);
+    connect(m_account, &QLineEdit::textEdited, pause, qOverload<>(&QTimer::start));
+    connect(pause, &QTimer::timeout, this, &ReportForm::changed);
+}
+
+void ReportForm::setReport(Report report)
+{
+    m_report = report;
+    m_session->cancel(m_lookup);
+    const QString zone = QString::fromUtf8(businessZone(*m_session).id());
+    m_periodRow->setLabel((report == Report::TrialBalance ? tr("As of") : tr("Period")) + u" · "_s + zone);
+    m_period->setSingleDay(report == Report::TrialBalance);
+    m_accountRow->setLabel(tr("Account number"));
+    m_accountRow->setVisible(report == Report::Statement);
+    m_account->setAccessibleName(tr("Account number"));
+}
+
+void ReportForm::submit(std::function<void(const Parameters&)> then)
+{
+    m_session->cancel(m_lookup);
+    const QDate today = businessToday(*m_session);
+    m_period->setToday(today);
+    if (m_periodRow->note()->kind() == FieldNote::Kind::Wrong)
+        return;
+    const Parameters given{m_period->first(), std::min(m_period->last(), today), businessZone(*m_session),
+                           m_account->text().trimmed().toLongLong()};
+    if (m_report != Report::Statement)
+        return then(given);
+    if (given.accountId <= 0)
+        return m_accountRow->setNote(m_account->text().isEmpty() ? FieldNote::Kind::Plain : FieldNote::Kind::Wrong,
+                                     tr("Enter a number from the Accounts page."));
+    const Query query = statement(sql::console::reports::account, {{u":account_id"_s, qint64{given.accountId}}});
+    const auto received = [this, given, then = std::move(then)](const Answer& answer) {
+        if (answer.error)
+            return m_accountRow->setNote(FieldNote::Kind::Wrong, problemOf(*answer.error).what);
+        if (answer.rows.front().isEmpty())
+            return m_accountRow->setNote(FieldNote::Kind::Wrong, tr("Account %1 does not exist.").arg(given.accountId));
+        Parameters parameters = given;
+        parameters.accountName = accountName(answer.rows.front().front());
+        m_accountRow->setNote(FieldNote::Kind::Understood, parameters.accountName);
+        then(parameters);
+    };
+    m_lookup = m_session->ask(Lane::Inspector, {query}, this, received);
+}
+
+} // namespace tekil::ui::reports

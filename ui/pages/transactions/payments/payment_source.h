@@ -1,0 +1,29 @@
+// Gives the keyset model its pages of payments, and reads again the rows that may have changed.
+#pragma once
+
+#include "ui/toolkit/db/list_source.h"
+
+namespace tekil::ui::payments {
+
+// The columns of the list, in the order of sql/console/payments/list.sql's meaning.
+QVector<Column> paymentColumns();
+
+class PaymentSource : public ListSource {
+    Q_OBJECT
+public:
+    using ListSource::ListSource;
+
+    // Reads these payments again, whatever the filter; the answer is rowsRead().
+    void readAgain(const QStringList& operationIds);
+
+Q_SIGNALS:
+    void rowsRead(const QVector<tekil::ui::RecordRow>& rows);
+
+private:
+    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override;
+    RecordRow rowOf(const Row& row) const override;
+
+    bool m_readingAgain = false;
+};
+
+} // namespace tekil::ui::payments

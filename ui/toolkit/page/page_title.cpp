@@ -1,0 +1,42 @@
+#include "ui/toolkit/page/page_title.h"
+
+#include <QBoxLayout>
+
+namespace tekil::ui {
+
+PageTitle::PageTitle() : m_label(new Label({}, Face::Title, QFont::Bold))
+{
+    (new QHBoxLayout(this))->addWidget(m_label);
+    layout()->setContentsMargins(0, 0, 0, 0);
+}
+
+void PageTitle::showTabs(const QVector<DeskPage*>& pages, qsizetype own, bool withBadges)
+{
+    if (!m_tabs) {
+        m_tabs = new CountTabs;
+        m_tabs->standAsTitle();
+        for (const DeskPage* page : pages)
+            m_tabs->add(page->word());
+        m_tabs->setCurrentIndex(static_cast<int>(own));
+        m_label->hide();
+        layout()->addWidget(m_tabs);
+        // Each page has its own bar, which always marks that page.
+        connect(m_tabs, &QTabBar::currentChanged, this, [this, own](int tab) {
+            if (tab == own)
+                return;
+            m_tabs->setCurrentIndex(static_cast<int>(own));
+            Q_EMIT tabChosen(tab);
+        });
+    }
+    m_tabs->setAccessibleName(tr("Pages"));
+    for (int tab = 0; tab < pages.size(); ++tab) {
+        const DeskPage* page = pages.at(tab);
+        const int count = withBadges && page->badge() > 0 ? page->badge() : -1;
+        if (m_tabs->tabText(tab) == page->word() && m_tabs->tabData(tab) == count)
+            continue;
+        m_tabs->setTabText(tab, page->word());
+        m_tabs->setCount(tab, count);
+    }
+}
+
+} // namespace tekil::ui

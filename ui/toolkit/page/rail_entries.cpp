@@ -1,0 +1,94 @@
+#include "ui/toolkit/page/rail_entries.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+
+namespace tekil::ui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct EntrySpec {
+    int group; // a line separates groups
+    QStringView pages, roles;
+    const char* title = nullptr; // otherwise that of the page
+    Icon icon = Icon::None;
+};
+
+constexpr std::array kEntries{
+    EntrySpec{0, u"overview", u"support operations finance auditor admin"},
+    EntrySpec{1, u"inbox handover", u"operations finance", QT_TRANSLATE_NOOP("RailEntries", "Inbox"), Icon::Import},
+    EntrySpec{1, u"unknown", u"operations finance"},
+    EntrySpec{1, u"approvals", u"operations finance admin"},
+    EntrySpec{2, u"payments refunds transfers withdrawals disputes", u"support operations finance auditor",
+              QT_TRANSLATE_NOOP("RailEntries", "Transactions"), Icon::Payments},
+    EntrySpec{2, u"customers", u"support operations"},
+    EntrySpec{2, u"accounts", u"support operations finance auditor"},
+    EntrySpec{3, u"reconciliation days reports insights", u"operations finance auditor",
+              QT_TRANSLATE_NOOP("RailEntries", "Books"), Icon::Reconciliation},
+    EntrySpec{3, u"metrics engines messages", u"operations admin", QT_TRANSLATE_NOOP("RailEntries", "Metrics"),
+              Icon::Metrics},
+    EntrySpec{4, u"setup", u"admin"},
+    EntrySpec{4, u"audit", u"auditor admin"}};
+
+RailEntry entryOf(const QVector<DeskPage*>& pages)
+{
+    const DeskPage* first = pages.front();
+    return {{.id = first->id(),
+             .word = first->word(),
+             .icon = first->icon(),
+             .badgeKind = first->id() == u"unknown" ? BadgeKind::Unknown : BadgeKind::Outlined,
+             .isUnderMore = true},
+            pages};
+}
+
+} // namespace
+
+QVector<RailEntry> railEntries(const QVector<DeskPage*>& pages, const QString& role)
+{
+    QVector<DeskPage*> rest = pages;
+    QVector<RailEntry> entries;
+    int lastGroup = 0;
+    for (const EntrySpec& spec : kEntries) {
+        QVector<DeskPage*> own;
+        for (const QStringView id : spec.pages.split(u' '))
+            if (const auto found = std::ranges::find(rest, id.toString(), &DeskPage::id); found != rest.end())
+                own << rest.takeAt(found - rest.begin());
+        if (own.isEmpty())
+            continue;
+        RailEntry entry = entryOf(own);
+        if (spec.title) {
+            entry.item.word = QCoreApplication::translate("RailEntries", spec.title);
+            entry.item.icon = spec.icon;
+        }
+        entry.item.isUnderMore = !spec.roles.split(u' ').contains(role);
+        entry.item.startsGroup = !entry.item.isUnderMore && std::exchange(lastGroup, spec.group) != spec.group;
+        entries << entry;
+    }
+    for (DeskPage* page : std::as_const(rest))
+        if (page->id() != u"record" && page->id() != u"requests")
+            entries << entryOf({page});
+    std::ranges::stable_partition(entries, [](const RailEntry& entry) { return !entry.item.isUnderMore; });
+    return entries;
+}
+
+bool sharesRailEntry(const QString& pageId)
+{
+    return std::ranges::any_of(
+        kEntries, [&](const EntrySpec& spec) { return spec.title && spec.pages.split(u' ').contains(pageId); });
+}
+
+QString firstPageOf(const QString& role)
+{
+    return role == u"operations" ? u"unknown"_s
+           : role == u"finance"  ? u"approvals"_s
+           : role == u"support"  ? u"customers"_s
+           : role == u"admin"    ? u"setup"_s
+           : role == u"auditor"  ? u"audit"_s
+                                 : u"overview"_s;
+}
+
+} // namespace tekil::ui

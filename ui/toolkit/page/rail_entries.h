@@ -1,0 +1,19 @@
+// Groups a session's pages into the entries of the rail, and says which entries a role sees by default.
+#pragma once
+
+#include "ui/toolkit/page/desk_page.h"
+#include "ui/toolkit/widgets/panels/rail.h"
+
+namespace tekil::ui {
+
+struct RailEntry {
+    Rail::Item item; // its id is that of the first page
+    QVector<DeskPage*> pages; // several are tabs
+};
+
+// The role's own entries, then those under "More". The pages "record" and "requests" have none.
+QVector<RailEntry> railEntries(const QVector<DeskPage*>& pages, const QString& role);
+bool sharesRailEntry(const QString& pageId);
+QString firstPageOf(const QString& role);
+
+} // namespace tekil::ui

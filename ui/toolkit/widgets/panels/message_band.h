@@ -1,0 +1,47 @@
+// A message in the page, never a window: shape, one bold sentence, one line what to do, and the way out at the right.
+#pragma once
+
+#include "ui/toolkit/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/theme/state_shape.h"
+
+#include <QTimer>
+#include <QWidget>
+
+class QHBoxLayout;
+
+namespace tekil::ui {
+
+class MessageBand : public QWidget {
+    Q_OBJECT
+public:
+    enum class Kind : std::uint8_t { Warning, Failed, Unknown, Quiet, Pending, Confirmed };
+    explicit MessageBand(Kind kind, QWidget* parent = nullptr);
+
+    void setKind(Kind kind);
+    void setProminent(); // a larger sentence, where the band is the point of its page
+    void setText(const QString& sentence, const QString& whatToDo = {});
+    // Shows the result of an action. It goes when the language changes, and a success also after kSuccessTime.
+    void showResult(Kind kind, const QString& sentence, const QString& whatToDo = {});
+    static bool isSuccess(Kind kind) { return kind == Kind::Quiet || kind == Kind::Pending; }
+    static constexpr std::chrono::seconds kSuccessTime{10};
+    QTimer* expiry() { return &m_expiry; } // runs while a success is shown
+    Button* addButton(const QString& text, Button::Weight weight = Button::Weight::Plain);
+    QString sentence() const { return m_sentence->text(); }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void changeEvent(QEvent* event) override;
+    virtual void expire() { hide(); }
+
+private:
+    const Tokens& looks() const;
+
+    Kind m_kind;
+    Label* m_sentence;
+    Label* m_whatToDo;
+    QHBoxLayout* m_row;
+    QTimer m_expiry;
+    bool m_isResult = false;
+};
+
+} // namespace tekil::ui
