@@ -71,7 +71,7 @@ def allowed(path: str, included: str, arrows: dict) -> bool:
         return target in (folder, "app/sandbox") or target.startswith(("core/", "ui/"))
     if target in ("tests/support", folder):
         return True
-    if path.startswith(("tests/ui/first_run/", "tests/ui/engine/", "tests/ui/walk/")) and target == "app/console":
+    if path.startswith(("tests/ui/shell/first_run/", "tests/ui/shell/engine/", "tests/ui/walk/")) and target == "app/console":
         return True
     if folder == "tests/support":
         return target == "core/base" or path.startswith("tests/support/ui_") and target.startswith("ui/") \

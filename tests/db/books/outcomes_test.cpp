@@ -1,5 +1,5 @@
 // The evidence about an Unknown operation, the outcomes that fit it, and bulk requests over several kinds of operation.
-#include "tests/db/people/action_desk.h"
+#include "tests/db/admin/people/action_desk.h"
 #include "tests/db/reconciliation/settlement_books.h"
 #include "tests/support/staged_seed.h"
 #include "tests/support/test_main.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/json.h"
-#include "tests/db/people/action_desk.h"
+#include "tests/db/admin/people/action_desk.h"
 #include "tests/db/reconciliation/settlement_books.h"
 
 namespace tekil::test {

@@ -1,7 +1,7 @@
 // What an ordinary payment no longer stores must read the same: its events and its bodies.
 #include "tests/db/payments/answer_cutter.h"
 #include "tests/db/payments/pipeline_desk.h"
-#include "tests/db/refunds/refund_books.h"
+#include "tests/db/payments/refunds/refund_books.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

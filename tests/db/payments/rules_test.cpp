@@ -1,5 +1,5 @@
 // Each rule of the tables whose checks are functions.
-#include "tests/db/refunds/refund_books.h"
+#include "tests/db/payments/refunds/refund_books.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

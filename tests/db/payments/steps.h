@@ -8,7 +8,7 @@
 #include "core/payments/pipeline/status_reader.h"
 #include "core/payments/requests/follow_up.h"
 #include "core/payments/requests/outgoing_request.h"
-#include "tests/db/refunds/refund_books.h"
+#include "tests/db/payments/refunds/refund_books.h"
 
 namespace tekil::test {
 

@@ -1,6 +1,6 @@
 // How cases end that post nothing: a charge that the provider gave back, an answer that people resolved, a chargeback
 // that was reversed, and whatever only people can judge.
-#include "tests/db/people/action_desk.h"
+#include "tests/db/admin/people/action_desk.h"
 #include "tests/db/reconciliation/bank_account.h"
 #include "tests/support/test_main.h"
 

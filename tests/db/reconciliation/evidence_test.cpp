@@ -1,5 +1,5 @@
 // What a provider has reported, or a file lists, outweighs a later "not found" and an operator's "not charged".
-#include "tests/db/people/action_desk.h"
+#include "tests/db/admin/people/action_desk.h"
 #include "tests/db/reconciliation/settlement_books.h"
 #include "tests/support/test_main.h"
 

@@ -1,5 +1,5 @@
 // A charge of a settlement file that names no payment: two people say whose it is, and two people take that back.
-#include "tests/db/people/action_desk.h"
+#include "tests/db/admin/people/action_desk.h"
 #include "tests/db/reconciliation/bank_account.h"
 #include "tests/support/test_main.h"
 

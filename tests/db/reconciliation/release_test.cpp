@@ -1,6 +1,6 @@
 // A settlement file that a person brings: it is read, proved and matched, and what follows waits for another person,
 // who sees every payment that it would end.
-#include "tests/db/people/action_desk.h"
+#include "tests/db/admin/people/action_desk.h"
 #include "tests/db/reconciliation/settlement_books.h"
 #include "tests/support/exhaustive.h"
 #include "tests/support/test_main.h"

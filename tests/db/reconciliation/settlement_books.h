@@ -5,7 +5,7 @@
 #include "core/base/clock.h"
 #include "core/jobs/job_connection.h"
 #include "core/reconciliation/import/settlement_import.h"
-#include "tests/db/refunds/refund_books.h"
+#include "tests/db/payments/refunds/refund_books.h"
 
 #include <future>
 #include <sys/mman.h>

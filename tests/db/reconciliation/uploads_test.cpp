@@ -3,7 +3,7 @@
 #include "core/base/json.h"
 #include "core/reconciliation/import/profile_store.h"
 #include "core/reconciliation/import/upload_jobs.h"
-#include "tests/db/people/action_desk.h"
+#include "tests/db/admin/people/action_desk.h"
 #include "tests/db/reconciliation/settlement_books.h"
 #include "tests/support/test_main.h"
 #include "tests/support/workbook_bytes.h"

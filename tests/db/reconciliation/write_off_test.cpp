@@ -1,6 +1,6 @@
 // Money that will not come: two people write it off, and what they saw is what is posted. And what only may be the same
 // money, until two people say so.
-#include "tests/db/people/action_desk.h"
+#include "tests/db/admin/people/action_desk.h"
 #include "tests/db/reconciliation/bank_account.h"
 #include "tests/support/test_main.h"
 

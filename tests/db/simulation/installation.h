@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/payments/recovery/event_worker.h"
-#include "tests/db/outgoing/treasury.h"
+#include "tests/db/payments/outgoing/treasury.h"
 
 #include <stdexcept>
 

@@ -1,6 +1,6 @@
 // The Insights page: its periods, its figures, the payments behind them and its export.
 #include "tests/support/staged_seed.h"
-#include "tests/ui/reports/export_fixture.h"
+#include "tests/ui/pages/reports/export_fixture.h"
 #include "ui/pages/books/insights/insights_page.h"
 #include "ui/pages/transactions/payments/payments_page.h"
 #include "ui/records/days/period_picker.h"

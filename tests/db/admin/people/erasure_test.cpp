@@ -1,0 +1,144 @@
+// Erasing a customer from the console: what prevents it, what is left, and who sees the customer's id meanwhile.
+#include "tests/db/admin/people/setup_desk.h"
+#include "tests/support/clear_text.h"
+#include "tests/support/test_main.h"
+
+#include <QTest>
+
+using namespace tekil;
+using namespace tekil::test;
+using namespace std::string_literals;
+
+namespace {
+
+// It has characters that are special in a pattern.
+const std::string kCustomer = "ayşe+(1)@example.com";
+const Change kErase{"change_merchant", "shop", R"({"change":"erase_customer","customerId":")" + kCustomer + "\"}"};
+
+class ErasureDesk : public SetupDesk {
+public:
+    explicit ErasureDesk(const std::string& prefix) : SetupDesk(prefix) { name(paid, kCustomer); }
+
+    void name(const Wanted& payment, const std::string& customer) const
+    {
+        for (const char* table : {"payment", "idempotency_record"})
+            sql("update tekil."s + table + " set customer_id = '" + customer + "', description = 'for " + customer
+                + "' where operation_id = '" + payment.id.text() + "'");
+    }
+    std::string problem() { return problemOf(change("adm1", kErase)); }
+};
+
+class ErasureTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void anApprovedErasureLeavesTheIdNowhere()
+    {
+        ErasureDesk desk("erased");
+        desk.name(desk.pay("2", 100), "C-2");
+        const std::string wallet = desk.sql(
+            "select wallet from tekil.open_wallet(1, 'W', gen_random_uuid(), 1::smallint, "
+            "sha256(''), 'TRY', '"
+            + kCustomer + "', null)");
+        QCOMPARE(desk.approveAndRun(desk.change("adm1", {"fund_account", wallet, R"({"change":"fund"})", "null", "5"})),
+                 "executed"s);
+        QCOMPARE(desk.sql(tablesWith(kCustomer)), "account action_request idempotency_record payment"s);
+        QVERIFY(desk.seenBy("fin1", kErase).contains("wallet_has_balance"));
+        QCOMPARE(desk.withdraw("adm1", desk.change("adm1", kErase)).code, "done"s);
+        const std::string generation(must(desk.engine.run(sql::cache::generation, {})).text(0, 0));
+
+        const Said asked = desk.change("adm1", kErase);
+        const auto isSeenBy = [&desk](const char* who) {
+            const auto rows = must(desk.as(who).exec("select string_agg(r::text, '') from console.action_request r"));
+            return rows.text(0, 0).find(kCustomer) != std::string::npos;
+        };
+        QVERIFY(isSeenBy("fin1") && !isSeenBy("sup1"));
+        QCOMPARE(desk.approveAndRun(asked), "executed"s);
+        QCOMPARE(desk.sql(tablesWith(kCustomer)), ""s);
+        QCOMPARE(desk.sql(tablesWith("for C-2")), "idempotency_record payment"s);
+        QCOMPARE(desk.sql("select facts ->> 'payments' from tekil.audit_log where act = 'merchant.erase_customer'"),
+                 "1"s);
+        QVERIFY(must(desk.engine.run(sql::cache::generation, {})).text(0, 0) != generation);
+        QCOMPARE(desk.problem(), "customerId no_customer"s);
+        QCOMPARE(desk.judge(), ""s);
+    }
+
+    void onlyOperatorsWhoReadCustomersSeeMetadata()
+    {
+        ErasureDesk desk("pairs");
+        desk.sql(R"(update tekil.payment set metadata = '{"a":"PRIVATE","b":"2"}')");
+        const auto read = [&desk](const char* who, const std::string& from) {
+            return std::string(
+                must(desk.as(who).exec("select coalesce(string_agg(r::text, ''), '') from console." + from + " r"))
+                    .text(0, 0));
+        };
+        const std::string id = desk.paid.id.text(), found = "(payment," + id + ")";
+        QCOMPARE(read("ops1", "with_metadata('a', 'PRIVATE')"), found);
+        QCOMPARE(read("ops1", "with_metadata(null, 'PRIVATE')"), found);
+        QCOMPARE(read("ops1", "with_metadata('b', 'PRIVATE')"), ""s);
+        QCOMPARE(read("ops1", "metadata_of('" + id + "')"), "(a,PRIVATE)(b,2)"s);
+        QCOMPARE(read("sup1", "with_metadata(null, 'PRIVATE')") + read("sup1", "metadata_of('" + id + "')"), ""s);
+        for (const char* stored : {"null", "(select response from tekil.payment_text)"}) {
+            desk.sql("update tekil.idempotency_record set response_body = "s + stored);
+            QVERIFY(read("ops1", "idempotency_record").find("PRIVATE") != std::string::npos);
+            QVERIFY(read("sup1", "idempotency_record").find("PRIVATE") == std::string::npos);
+        }
+        QCOMPARE(desk.asOwner(kErase), "done"s);
+        QCOMPARE(desk.sql(tablesWith("PRIVATE")), ""s);
+    }
+
+    void anErasedKeyOutlivesRetention()
+    {
+        ErasureDesk desk("outlives");
+        const Wanted old = desk.pay("2", 100);
+        desk.name(old, kCustomer);
+        desk.sql("delete from tekil.idempotency_record where idempotency_key = '" + old.key + "'");
+        QCOMPARE(desk.asOwner(kErase), "done"s);
+        QCOMPARE(
+            desk.sql("select count(*) from tekil.idempotency_record where expires_at < now() + interval '100 years'"),
+            "0"s);
+        QCOMPARE(desk.claim({{.key = desk.paid.key, .invoice = "other", .amountMinor = 1},
+                             {.key = old.key, .invoice = "another", .amountMinor = 1}}),
+                 0);
+        QCOMPARE(desk.judge(), ""s);
+        QVERIFY(must(desk.as("fin1").exec("select * from console.idempotency_record")).count() == 2);
+    }
+
+    void anOpenOperationIsTheReasonForARefusal()
+    {
+        ErasureDesk desk("busy");
+        const Said refund = desk.request("ops1", {.amountMinor = 100});
+        QCOMPARE(desk.problem(), "customerId open_request"s);
+        QCOMPARE(desk.withdraw("ops1", refund).code, "done"s);
+
+        // This one begins between the request and its approval.
+        const Said asked = desk.change("adm1", kErase);
+        QCOMPARE(desk.decide("fin1", asked).state, "approved"s);
+        QCOMPARE(desk.start(Uuid::next(), 100), "started"s);
+        QCOMPARE(desk.execute(), "stale"s);
+        QCOMPARE(desk.problem(), "customerId open_refund"s);
+
+        const Wanted unknown = desk.unknown("2", 100);
+        desk.name(unknown, kCustomer);
+        QCOMPARE(desk.problem(), "customerId open_payment"s);
+        QCOMPARE(desk.change("adm1", kErase).facts["id"_L1].toString().toStdString(), unknown.id.text());
+        QCOMPARE(desk.sql(tablesWith(kCustomer)), "idempotency_record payment"s);
+    }
+
+    void anotherMerchantsCustomerWithTheSameIdStays()
+    {
+        ErasureDesk desk("apart");
+        must(payments::addMerchant(
+            desk.owner,
+            {.name = "kiosk", .defaultAccountId = desk.account, .provider = "bank", .limit = {}, .ratePerSecond = {}}));
+        desk.sql("select tekil.open_wallet(2, 'W', gen_random_uuid(), 1::smallint, sha256(''), 'TRY', '" + kCustomer
+                 + "', null)");
+        QCOMPARE(desk.asOwner({"change_merchant", "kiosk", kErase.fields}), "done"s);
+        QCOMPARE(desk.sql(tablesWith(kCustomer)), "idempotency_record payment"s);
+    }
+};
+
+} // namespace
+
+TEKIL_TEST(ErasureTest)
+
+#include "erasure_test.moc"

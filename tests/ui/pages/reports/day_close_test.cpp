@@ -1,0 +1,206 @@
+// A day from its checklist to its exports, in the console and with tekild.
+#include "tests/support/paths.h"
+#include "tests/support/process.h"
+#include "tests/support/ui_screens.h"
+#include "tests/ui/pages/reports/export_fixture.h"
+#include "ui/pages/books/days/days_page.h"
+#include "ui/pages/inbox/approvals/approvals_page.h"
+#include "ui/records/actions/request_dialog.h"
+#include "ui/records/assignments/work_dialogs.h"
+#include "ui/records/days/account_names.h"
+#include "ui/shell/appearance.h"
+#include "ui/toolkit/widgets/inputs/count_tabs.h"
+#include "ui/toolkit/widgets/text/format.h"
+
+#include <QComboBox>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace tekil::test;
+using namespace tekil::ui;
+
+class DayClosePageTest : public ConsoleTest {
+    Q_OBJECT
+
+    // Everything happens at noon yesterday.
+    void seedYesterday()
+    {
+        m_console->seed().payment("Completed", "45001", 125'000);
+        m_unknown = QString::fromStdString(m_console->seed().payment("Unknown", "45002", 70'000));
+        m_console->seed().runEngine(true);
+        m_day = m_console->sql("select (now() at time zone 'Europe/Istanbul')::date - 1");
+        const std::string noon = " = '" + m_day + " 12:00+03';";
+        m_console->sql("set session_replication_role = replica; update tekil.ledger_entry set posted_at" + noon
+                       + "update tekil.ledger_transaction set posted_at" + noon + "update tekil.payment set created_at"
+                       + noon + "update tekil.idempotency_record set created_at" + noon);
+    }
+    void openAs(const QString& login)
+    {
+        m_window = m_console->signInAt(u"days"_s, login);
+        m_detail = static_cast<days::DaysPage*>(m_window->page())->detail();
+    }
+    Button* button(const QString& action) const { return m_detail->acts()->button(action); }
+    void carry(const QString& action, const QString& note)
+    {
+        QTRY_VERIFY(button(action)->isEnabled());
+        button(action)->click();
+        auto* dialog = openDialog<recovery::NoteDialog>();
+        QVERIFY(dialog);
+        dialog->noteField()->setPlainText(note);
+        dialog->actButton()->click();
+    }
+    auto tekild(std::vector<std::string> arguments) const
+    {
+        arguments.insert(arguments.begin(),
+                         {buildDirectory() + "/bin/tekild", "--dsn", m_console->database().dsn("tekil_owner"), "day"});
+        return runToEnd(arguments);
+    }
+    QJsonArray arrayFrom(std::vector<std::string> arguments, const QString& member) const
+    {
+        arguments.emplace_back("--json");
+        return QJsonDocument::fromJson(QByteArray::fromStdString(tekild(arguments).output))[member].toArray();
+    }
+
+    std::string m_day;
+    QString m_unknown;
+    days::DayDetail* m_detail = nullptr;
+
+private Q_SLOTS:
+    void aDayIsCarriedClosedAndExported()
+    {
+        seedYesterday();
+        openAs(u"finance1"_s);
+        QTRY_VERIFY(textsUnder(m_detail).contains(u"Items to resolve or carry: 2."_s));
+        QVERIFY(textsUnder(m_detail).contains(u"00:00, Europe/Istanbul"_s));
+        QVERIFY(!button(u"close"_s)->isEnabled());
+        QVERIFY(m_detail->balances()->isVisible());
+        QTRY_COMPARE(m_detail->balances()->model()->rowCount(), 3);
+        QCOMPARE(m_detail->balances()->model()->machineText(1, 2), u"1250.00"_s);
+        m_detail->tabs()->setCurrentIndex(1);
+        QVERIFY(m_detail->items()->select(u"payment/"_s + m_unknown));
+        carry(u"carry"_s, u"The bank answers tomorrow."_s);
+        QTRY_VERIFY(textsUnder(m_detail).contains(u"Items to resolve or carry: 1."_s));
+        shootScreens(*m_window, u"day-open"_s);
+        QCOMPARE(arrayFrom({"checklist", m_day}, u"items"_s).last()[u"note"_s], u"The bank answers tomorrow."_s);
+        QVERIFY(tekild({"export", m_day}).exitCode != 0);
+        carry(u"carry_all"_s, u"The file is late."_s);
+
+        QTRY_VERIFY(button(u"close"_s)->isEnabled());
+        button(u"close"_s)->click();
+        auto* form = openDialog<actions::RequestDialog>();
+        QVERIFY(form);
+        pick(form->reasonCodeField(), u"reviewed"_s);
+        form->reasonField()->setPlainText(u"Checked against the bank."_s);
+        QTRY_VERIFY(form->hasPreview() && form->actButton()->isEnabled());
+        QVERIFY(textsUnder(form).contains(u"This is the first close."_s));
+        shootScreens(*form, u"day-request"_s);
+        form->actButton()->click();
+        QTRY_VERIFY(textsUnder(m_detail).contains(u"finance1 has requested its close."_s));
+
+        MainWindow* approver = m_console->signIn(u"finance2"_s);
+        approver->showPage(u"approvals"_s);
+        const actions::RequestDetail* request = static_cast<actions::ApprovalsPage*>(approver->page())->detail();
+        QTRY_VERIFY(request->record() && request->approveButton()->isEnabled());
+        QCOMPARE(request->findChild<days::TrialBalanceView*>()->model()->machineText(1, 2), u"1250.00"_s);
+        m_console->seed().approve("finance2", m_console->sql("select request_id from tekil.action_request"));
+        for (int step = 0; step < 3; ++step) {
+            m_console->sql("update tekil.action_request set locked_until = null where state = 'approved'");
+            QCOMPARE(m_console->seed().executeActions(), step < 2 ? "later" : "executed");
+        }
+        QTRY_VERIFY(textsUnder(m_detail).contains(u"Requested by finance1, approved by finance2."_s));
+        QVERIFY(!button(u"carry"_s)->isVisible());
+        QCOMPARE(m_detail->items()->model()->rowCount(), 2);
+        m_detail->tabs()->setCurrentIndex(0);
+        QTRY_COMPARE(m_detail->balances()->model()->rowCount(), 3);
+        QCOMPARE(m_detail->balances()->model()->machineText(1, 2), u"1250.00"_s);
+        shootScreens(*m_window, u"day-closed"_s);
+
+        const QTemporaryDir folder;
+        for (const QString& report : {u"trial-balance"_s, u"journal"_s, u"detailed-journal"_s}) {
+            const bool omitsTotals = report == u"journal"_s;
+            QFile file(folder.filePath(report + u".csv"_s));
+            button(report)->click();
+            QVERIFY(resultOf(saveAs(file.fileName(), omitsTotals ? 1 : 0)).contains(u"Export complete."_s));
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            const QByteArray bytes = file.readAll();
+            QCOMPARE(bytes.contains("\r\ntotal,"), !omitsTotals);
+            std::vector<std::string> arguments{"export", m_day, "--report", report.toStdString()};
+            if (omitsTotals)
+                arguments.emplace_back("--no-totals");
+            QCOMPARE(QByteArray::fromStdString(tekild(arguments).output), bytes);
+        }
+        QCOMPARE(m_console->sql("select count(*) from tekil.audit_log where act = 'data.export'"), "3");
+        button(u"range"_s)->click();
+        auto* range = openDialog<FormDialog>();
+        pick(range->findChild<QComboBox*>(), u"hledger"_s);
+        range->actButton()->click();
+        QFile journal(folder.filePath(u"days.journal"_s));
+        QVERIFY(resultOf(saveAs(journal.fileName(), 0)).contains(u"Export complete."_s));
+        QVERIFY(journal.open(QIODevice::ReadOnly));
+        QCOMPARE(journal.readAll().toStdString(),
+                 tekild({"export", m_day, "--to", m_day, "--report", "hledger"}).output);
+        QVERIFY(tekild({"export", m_day, "--to", "2199-01-01"}).exitCode != 0);
+        QCOMPARE(arrayFrom({"export", m_day}, u"rows"_s).first()[u"debit"_s], u"1250.00"_s);
+        QCOMPARE(arrayFrom({"list"}, u"days"_s).last()[u"status"_s], u"closed"_s);
+        QCOMPARE(tekild({"zone"}).output, "Europe/Istanbul\n");
+        QCOMPARE(m_console->seed().problems(), "");
+    }
+
+    void anOpeningBalanceIsRequestedOnceItBalances()
+    {
+        seedYesterday();
+        openAs(u"finance1"_s);
+        Button* opening = static_cast<days::DaysPage*>(m_window->page())->acts()->button(u"opening"_s);
+        QTRY_VERIFY(opening->isEnabled());
+        opening->click();
+        auto* form = openDialog<actions::RequestDialog>();
+        const auto amounts = [form] { return form->ownFields()->findChildren<QLineEdit*>(Qt::FindDirectChildrenOnly); };
+        QTRY_COMPARE(amounts().size(), 4);
+        form->findChild<QLineEdit*>(u"voucher"_s)->setText(u"OB-1"_s);
+        amounts().at(0)->setText(u"485.00"_s);
+        amounts().at(3)->setText(u"458.00"_s);
+        QTRY_VERIFY(textsUnder(form).contains(u"Debits and credits are not equal."_s));
+        amounts().at(3)->setText(u"485.00"_s);
+        pick(form->reasonCodeField(), u"opening_balance"_s);
+        pick(form->evidenceKindField(), u"provider_statement"_s);
+        form->reasonField()->setPlainText(u"Sales before Tekil."_s);
+        form->evidenceField()->setPlainText(u"Balance report"_s);
+        QTRY_VERIFY(form->hasPreview() && form->actButton()->isEnabled());
+        shootScreens(*form, u"journal-entry"_s);
+        form->actButton()->click();
+        QTRY_COMPARE(m_console->sql("select max(object_id) from tekil.action_request"), "OB-1");
+        m_console->seed().approve("finance2", m_console->sql("select request_id from tekil.action_request"));
+        QCOMPARE(m_console->seed().executeActions(), "executed");
+        QCOMPARE(m_console->sql("select kind || ' ' || amount_minor from console.clearing_item"), "balance 48500");
+    }
+
+    void everyAccountClassHasATurkishName()
+    {
+        const QStringList names = QString::fromStdString(
+                                      m_console->sql("select string_agg(name, ',') from tekil.account_class"))
+                                      .split(u',');
+        QVERIFY(names.contains(u"Clearing"_s));
+        setLanguage(Language::Turkish);
+        for (const QString& name : names)
+            QVERIFY2(accountTitle(name) != name, qPrintable(name));
+        QCOMPARE(accountTitle(u"Clearing Bank"_s), u"Takas Bank"_s);
+    }
+
+    void anAuditorFollowsAnItemButCannotCarryIt()
+    {
+        seedYesterday();
+        openAs(u"auditor1"_s);
+        QTRY_VERIFY(m_detail->items()->select(u"payment/"_s + m_unknown));
+        QTRY_VERIFY(button(u"item"_s)->isEnabled());
+        QVERIFY(!button(u"carry"_s)->isEnabled() && !button(u"carry_all"_s)->isEnabled());
+        button(u"item"_s)->click();
+        QTRY_COMPARE(m_window->page()->id(), u"record"_s);
+        QCOMPARE(m_window->page()->place().record, m_unknown);
+    }
+};
+
+TEKIL_TEST(DayClosePageTest)
+#include "day_close_test.moc"
