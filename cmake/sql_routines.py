@@ -19,13 +19,38 @@ STRING = r"\b[eE]'(?:[^'\\]|\\.|'')*'|'[^']*'"
 # A semicolon ends a statement, unless it is quoted or stands in the body of `begin atomic`.
 TOKEN = re.compile(rf"""{COMMENT}|\$(\w*)\$.*?\$\1\$|{STRING}|"[^"]*"|\b(?:begin atomic|case|end)\b|;""", re.S)
 LEADING_COMMENTS = re.compile(rf"(?:\s|{COMMENT})*")
-DEFINITION = re.compile(r"(?:do \$\$\s+begin\s+if to_regtype[^\n]*\s+)?"
-                        r"create (?:or replace )?(function|aggregate|view|type) ((?:tekil|console)\.\w+)")
+DEFINITION = re.compile(r"create (?:or replace )?(function|aggregate|view|type) ((?:tekil|console)\.\w+)")
 # What may follow a definition, and is run with it.
-ATTACHMENT = re.compile(r"(grant|revoke|alter function|comment on|create|drop trigger)\b|do \$\$.*create constraint trigger",
-                        re.S)
+ATTACHMENT = re.compile(r"(grant|revoke|alter function|comment on|create|drop trigger)\b|do \$\$.*trigger", re.S)
 NAME = re.compile(r"\b(?:tekil|console)\.\w+")
 PLPGSQL_BODY = re.compile(r"language plpgsql\b.*?\$\$(.*?)\$\$", re.S)
+
+# Running functions depend on a row type, so an upgrade cannot replace it. It fails instead of keeping the old members.
+# The function of the same name builds a row by the names of its members; statements inline it.
+ROW_TYPE = """do $$
+declare
+    members constant text := 'select array_agg((attname, atttypid)::text order by attnum) from pg_attribute
+                               where attrelid = $1::regclass and attnum > 0';
+    stored text[];
+    wanted text[];
+begin
+    if to_regtype('{name}') is null then
+        create type {name} as ({members});
+        return;
+    end if;
+    create type tekil.wanted_row as ({members});
+    execute members into stored using '{name}';
+    execute members into wanted using 'tekil.wanted_row';
+    if stored <> wanted then
+        raise exception 'the members of {name} have changed: give the new type another name';
+    end if;
+    drop type tekil.wanted_row;
+end
+$$;
+create or replace function {name}({parameters}) returns {name}
+    language sql immutable parallel safe
+    return row ({names})::{name};
+grant execute on function {name} to tekil_engine;"""
 
 
 @dataclass(frozen=True)
@@ -124,11 +149,22 @@ def in_build_order(routines: list[Routine]) -> list[Routine]:
     return ordered + sorted(scripts, key=lambda script: script.name == LAST_SCRIPT)
 
 
+def runnable_text(routine: Routine) -> str:
+    if routine.kind != "type":
+        return routine.text
+    body = re.sub(COMMENT, "", routine.text)
+    members = [" ".join(member.split()) for member in body[body.index("(") + 1:body.rindex(")")].split(",")]
+    return ROW_TYPE.format(name=routine.name, members=", ".join(members),
+                           parameters=", ".join(f"{member} default null" for member in members),
+                           names=", ".join(member.split()[0] for member in members))
+
+
 def keyed_texts(folder: Path) -> list[tuple[str, str]]:
     """The routines in build order, each under the key of its checksum in tekil.routine_source."""
     seen: Counter[str] = Counter()
     keyed = []
     for routine in in_build_order(read(folder)):
         seen[routine.name] += 1
-        keyed.append((routine.name + (f" {seen[routine.name]}" if seen[routine.name] > 1 else ""), routine.text))
+        key = routine.name if seen[routine.name] == 1 else f"{routine.name} {seen[routine.name]}"
+        keyed.append((key, runnable_text(routine)))
     return keyed

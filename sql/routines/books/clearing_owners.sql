@@ -1,14 +1,9 @@
 -- Whose money a line is, at a provider account that other systems use too.
 
 -- What decides the owners and days of a batch of lines. fee_merchant pays the fees that name no operation.
-do $$
-begin
-    if to_regtype('tekil.line_owners') is null then
-        create type tekil.line_owners as (merchant_pays_fees boolean, fee_merchant bigint, payout_merchant bigint, is_shared boolean,
-            other_lines bigint[], file_zone text, ledger_zone text);
-    end if;
-end
-$$;
+create type tekil.line_owners as (
+    merchant_pays_fees boolean, fee_merchant bigint, payout_merchant bigint, is_shared boolean, other_lines bigint[],
+    file_zone text, ledger_zone text);
 
 create or replace function tekil.owners_of_lines(provider bigint, line_ids bigint[]) returns tekil.line_owners
     language sql stable

@@ -141,15 +141,10 @@ select tekil.leg(p.part, p.debit, p.credit, p.amount_minor, p.currency, p.source
 -- One posting of a report or a statement. debit and credit are purposes of accounts, and collection is merchant_id's. A negative
 -- amount posts the reverse. file_id is set if the amount comes from another file than the line. foreign_from is the day from which
 -- a merchant's payouts may include this money, which is not the merchant's. The folder's README lists the parts.
-do $$
-begin
-    if to_regtype('tekil.settlement_leg') is null then
-        create type tekil.settlement_leg as (transaction_id uuid, part text, debit text, credit text, amount_minor bigint, currency text,
-            source_date date, merchant_id bigint, payment_id uuid, line_id bigint, payout_id uuid, withdrawal_id uuid, file_id bigint,
-            reference text, foreign_from date);
-    end if;
-end
-$$;
+create type tekil.settlement_leg as (
+    transaction_id uuid, part text, debit text, credit text, amount_minor bigint, currency text, source_date date,
+    merchant_id bigint, payment_id uuid, line_id bigint, payout_id uuid, withdrawal_id uuid, file_id bigint,
+    reference text, foreign_from date);
 
 create or replace function tekil.leg(part text, debit text, credit text, amount_minor bigint, currency text, source_date date,
     merchant_id bigint default null, payment_id uuid default null, line_id bigint default null, payout_id uuid default null,

@@ -217,14 +217,9 @@ $$;
 grant execute on function tekil.measure_accounts(bigint[], bigint[], timestamptz, timestamptz) to tekil_engine;
 
 -- The shape of what tekil.measure_accounts finds, kept between the statements of one check.
-do $$
-begin
-    if to_regtype('tekil.account_measure') is null then
-        create type tekil.account_measure as (account_id bigint, since timestamptz, balance numeric, posted numeric,
-            fresh_entries bigint, settled numeric, settled_entries bigint, reserved numeric, held numeric);
-    end if;
-end
-$$;
+create type tekil.account_measure as (
+    account_id bigint, since timestamptz, balance numeric, posted numeric, fresh_entries bigint, settled numeric,
+    settled_entries bigint, reserved numeric, held numeric);
 
 -- What does not hold in what was measured. looked_at, of the row without a kind, is how many transactions were summed.
 create or replace function tekil.books_findings(measures tekil.account_measure[], horizon timestamptz, totals jsonb, at_most int)

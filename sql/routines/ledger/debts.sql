@@ -116,13 +116,8 @@ grant execute on function tekil.collect_debts(bigint[]) to tekil_engine;
 
 -- What a posting that cannot be declined takes from an account (negative) or returns to it, and why. The cause is the id
 -- of the payment, refund, withdrawal or payout that it concerns. See tekil.reverse_write_offs.
-do $$
-begin
-    if to_regtype('tekil.debt_movement') is null then
-        create type tekil.debt_movement as (account_id bigint, cause uuid, amount_minor bigint);
-    end if;
-end
-$$;
+create type tekil.debt_movement as (
+    account_id bigint, cause uuid, amount_minor bigint);
 
 create or replace function tekil.debt_movement_of(account_id bigint, cause uuid, amount_minor bigint)
     returns tekil.debt_movement

@@ -221,20 +221,10 @@ $$;
 grant execute on function tekil.move_accounts(tekil.effect_row[], bigint[], timestamptz, boolean) to tekil_engine;
 
 -- A transaction for tekil.post. Its effects carry its id. One that only reserves has the kind that it will post later.
-do $$
-begin
-    if to_regtype('tekil.transaction_row') is null then
-        create type tekil.transaction_row as (transaction_id uuid, kind text, payment_id uuid, description text, posted_by text);
-    end if;
-end
-$$;
+create type tekil.transaction_row as (
+    transaction_id uuid, kind text, payment_id uuid, description text, posted_by text);
 
 -- The shape that every effect function returns and tekil.post takes.
-do $$
-begin
-    if to_regtype('tekil.effect_row') is null then
-        create type tekil.effect_row as (operation_id uuid, part text, line smallint, account_id bigint,
-            amount_minor bigint, currency text, reservation_status text);
-    end if;
-end
-$$;
+create type tekil.effect_row as (
+    operation_id uuid, part text, line smallint, account_id bigint, amount_minor bigint, currency text,
+    reservation_status text);

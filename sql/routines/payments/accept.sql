@@ -201,25 +201,15 @@ $$;
 grant execute on function tekil.lock_payments to tekil_engine;
 
 -- A refund, capture, cancellation or withdrawal on its way through accept. merchant_key is null unless a merchant requested it.
-do $$
-begin
-    if to_regtype('tekil.request_row') is null then
-        create type tekil.request_row as (operation_id uuid, kind text, payment_id uuid, merchant_key text, requested_by text,
-            account_id bigint, amount_minor bigint, currency text, description text, metadata text, refusal text, first_id uuid);
-    end if;
-end
-$$;
+create type tekil.request_row as (
+    operation_id uuid, kind text, payment_id uuid, merchant_key text, requested_by text, account_id bigint,
+    amount_minor bigint, currency text, description text, metadata text, refusal text, first_id uuid);
 
 -- A new payment on its way through tekil.accept_claims. send_before is set if it gets its first attempt.
 -- It is carried from statement to statement, because looking rows up in an array again is quadratic.
-do $$
-begin
-    if to_regtype('tekil.accept_row') is null then
-        create type tekil.accept_row as (arrival bigint, operation_id uuid, source text, account_id bigint, amount_minor bigint,
-            currency text, send_before timestamptz, stores_attempt boolean, decline_code text);
-    end if;
-end
-$$;
+create type tekil.accept_row as (
+    arrival bigint, operation_id uuid, source text, account_id bigint, amount_minor bigint, currency text,
+    send_before timestamptz, stores_attempt boolean, decline_code text);
 
 -- tekil.accept_claims for queue dispatch. The leases of `queued` are released in the same transaction, so a worker never
 -- sees the message first. Their epoch stays 1, which marks them as waiting; recovery takes them once the grace has passed.

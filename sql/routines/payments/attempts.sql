@@ -181,11 +181,6 @@ select a.operation_id, a.attempt, a.state, a.started_at, a.send_before, a.provid
 grant select on tekil.attempt_request to tekil_engine;
 
 -- An operation that is about to be sent, as tekil.open_attempts carries it from its lock to its attempt.
-do $$
-begin
-    if to_regtype('tekil.attempt_row') is null then
-        create type tekil.attempt_row as (operation_id uuid, lease_epoch bigint, request_body text, invoice_id text,
-            locked_until timestamptz, provider_version int, reference text);
-    end if;
-end
-$$;
+create type tekil.attempt_row as (
+    operation_id uuid, lease_epoch bigint, request_body text, invoice_id text, locked_until timestamptz,
+    provider_version int, reference text);

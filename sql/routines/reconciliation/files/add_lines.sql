@@ -229,13 +229,8 @@ $$;
 grant execute on function tekil.add_settlement_lines to tekil_engine;
 
 -- What a step of an import came to, for whoever counts: "line" inserted 9990, "match" R3 9980, "consequence" charged 4.
-do $$
-begin
-    if to_regtype('tekil.settlement_count') is null then
-        create type tekil.settlement_count as (what text, name text, times bigint);
-    end if;
-end
-$$;
+create type tekil.settlement_count as (
+    what text, name text, times bigint);
 
 -- Runs ANALYZE on the tables that a large import fills, because it outruns autovacuum: with the statistics of an empty table, the planner
 -- reads a whole index for each line. It runs as the owner, since only an owner may.

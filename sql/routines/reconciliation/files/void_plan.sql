@@ -86,14 +86,9 @@ $$;
 --   dropped       payouts that go; reopened: those and all others whose deposits are unmatched
 --   postings      ledger transactions that are reversed
 --   facts         what its lines and absences added to cases; cases: those that have no other fact
-do $$
-begin
-    if to_regtype('tekil.void_plan') is null then
-        create type tekil.void_plan as (file_id bigint, lines bigint[], siblings bigint[], summed_files bigint[], dropped uuid[],
-            reopened uuid[], arrivals uuid[], postings uuid[], facts text[], cases bigint[]);
-    end if;
-end
-$$;
+create type tekil.void_plan as (
+    file_id bigint, lines bigint[], siblings bigint[], summed_files bigint[], dropped uuid[], reopened uuid[],
+    arrivals uuid[], postings uuid[], facts text[], cases bigint[]);
 
 create or replace function tekil.plan_void(file tekil.settlement_file) returns tekil.void_plan
     language plpgsql stable
