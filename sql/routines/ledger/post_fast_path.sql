@@ -1,8 +1,10 @@
--- The usual case of tekil.post, in two statements.
+-- The usual case of tekil.post, in two statements: every account is open, keeps its balance in its own row, and covers
+-- its debits. The rule is tekil.lock_for_posting, tekil.decide_debits and tekil.move_accounts, which take any other
+-- batch. FastPathsTest holds the two equal.
 
--- The usual case of reserving or posting. Locks the accounts in order and moves each by its netted deltas, provided that all are
--- open and plain and cover their debits without these credits. Otherwise it moves none and returns false.
--- A negative reservation reserves money. With `collects`, what becomes available pays the account's debt at once.
+-- Locks the accounts in order, and moves each by the sum of its effects. If one is unusual, or needs this batch's
+-- credits to cover its debits, it moves none and returns false.
+-- With `collects`, what becomes available pays the account's debt at once.
 create or replace function tekil.move_plain_accounts(effects tekil.effect_row[], collects boolean) returns boolean
     language plpgsql
 as $$
@@ -24,7 +26,8 @@ begin
               from unnest(effects) e group by e.account_id order by e.account_id) d
       left join lateral (
            select a.ctid as row_id, a.status = 'open' and a.posting_mode = 'plain' as is_plain, a.may_overdraw,
-                  a.available_minor + d.freed + case a.normal_side when 'credit' then d.posted else -d.posted end as available,
+                  a.available_minor + d.freed + case a.normal_side when 'credit' then d.posted else -d.posted end
+                      as available,
                   a.reserved_minor - d.freed as reserved
              from tekil.account a
             where a.account_id between d.account_id and d.account_id
@@ -34,7 +37,8 @@ begin
         return row_ids is null;
     end if;
     update tekil.account a set available_minor = m.available, reserved_minor = m.reserved
-      from (select unnest(row_ids), unnest(available), unnest(reserved)) m (row_id, available, reserved) where a.ctid = m.row_id;
+      from (select unnest(row_ids), unnest(available), unnest(reserved)) m (row_id, available, reserved)
+     where a.ctid = m.row_id;
     if collects then
         perform from tekil.short_account d where d.account_id = any (account_ids);
         if found then

@@ -1,17 +1,19 @@
 -- A sharded account keeps its balance in several rows, so that concurrent postings do not wait for one lock.
+--
+-- Each connection prefers one shard. A debit is declined only by the sum of all shards, locked in order, so sharding
+-- never changes a verdict. A reservation remembers its legs, and its money returns to the shards that it came from.
+-- The caller keeps the account's mode from changing; see tekil.lock_for_posting.
 
--- Draws amounts from a sharded account in their order, and tells which of them fit: from this connection's own shard where
--- that has them all, else across all shards, locked in order; only their locked sum refuses. As reservations (with the
--- operations' ids) the legs are kept, so that each returns to where it came from; without ids the money leaves.
--- The caller keeps the account's mode from changing.
-create or replace function tekil.draw_from_shards(account bigint, operation_ids uuid[], amounts bigint[]) returns boolean[]
+-- Draws amounts from a sharded account in their order, and returns which of them fit. With operation_ids they are
+-- reserved. Without, the money leaves.
+create or replace function tekil.draw_from_shards(account bigint, operation_ids uuid[], amounts bigint[])
+    returns boolean[]
     language plpgsql
     set search_path = pg_catalog
 as $$
 declare
-    shards int := (select a.shards from tekil.account a where a.account_id = account);
-    own smallint := pg_backend_pid() % shards;
-    wanted numeric := (select sum(x) from unnest(amounts) x);
+    shards constant int := (select a.shards from tekil.account a where a.account_id = account);
+    own constant smallint := pg_backend_pid() % shards;
     free bigint[];
     total numeric;
     need bigint;
@@ -22,16 +24,9 @@ declare
     leg_shards smallint[] := '{}';
     leg_amounts bigint[] := '{}';
 begin
-    if (select s.available_minor from tekil.account_shard s where s.account_id = account and s.shard = own) >= wanted then
-        begin
-            perform from tekil.account_shard s where s.account_id = account and s.shard = own for no key update;
-            if (select s.available_minor from tekil.account_shard s where s.account_id = account and s.shard = own) < wanted then
-                raise exception using errcode = 'TK001', message = 'the shard was drawn from meanwhile'; -- lets go of its lock
-            end if;
-            perform tekil.write_legs(account, operation_ids, array_fill(own, array[cardinality(amounts)]), amounts);
-            return array_fill(true, array[cardinality(amounts)]);
-        exception when sqlstate 'TK001' then null;
-        end;
+    if tekil.lock_shard_with(account, own, (select sum(x) from unnest(amounts) x)) then
+        perform tekil.write_legs(account, operation_ids, array_fill(own, array[cardinality(amounts)]), amounts);
+        return array_fill(true, array[cardinality(amounts)]);
     end if;
 
     perform from tekil.account_shard s where s.account_id = account order by s.shard for no key update;
@@ -60,7 +55,31 @@ end
 $$;
 grant execute on function tekil.draw_from_shards(bigint, uuid[], bigint[]) to tekil_engine;
 
--- Takes amounts from shards that the caller has locked: kept as legs of reservations where these are named, else gone.
+-- Locks one shard if it has the amount. Otherwise it keeps no lock, because all shards are locked in order next.
+create or replace function tekil.lock_shard_with(account bigint, own smallint, wanted numeric) returns boolean
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+begin
+    if (select s.available_minor >= wanted from tekil.account_shard s where s.account_id = account and s.shard = own)
+       is not true then
+        return false;
+    end if;
+    begin
+        perform from tekil.account_shard s where s.account_id = account and s.shard = own for no key update;
+        if (select s.available_minor < wanted from tekil.account_shard s
+             where s.account_id = account and s.shard = own) then
+            raise exception using errcode = 'TK001', message = 'the shard was drawn from meanwhile';
+        end if;
+        return true;
+    exception when sqlstate 'TK001' then -- only a rollback releases a row lock
+        return false;
+    end;
+end
+$$;
+grant execute on function tekil.lock_shard_with to tekil_engine;
+
+-- Takes amounts from shards that the caller has locked. With operation_ids, they become the legs of reservations.
 create or replace function tekil.write_legs(account bigint, operation_ids uuid[], shards smallint[], amounts bigint[])
     returns void
     language plpgsql
@@ -68,7 +87,8 @@ create or replace function tekil.write_legs(account bigint, operation_ids uuid[]
 as $$
 begin
     insert into tekil.reservation_leg (operation_id, shard, amount_minor)
-    select l.operation_id, l.shard, l.amount from unnest(operation_ids, shards, amounts) as l (operation_id, shard, amount)
+    select l.operation_id, l.shard, l.amount
+      from unnest(operation_ids, shards, amounts) as l (operation_id, shard, amount)
      where l.operation_id is not null;
 
     update tekil.account_shard s
@@ -81,9 +101,7 @@ end
 $$;
 grant execute on function tekil.write_legs(bigint, uuid[], smallint[], bigint[]) to tekil_engine;
 
--- Moves the shards of these accounts by what effects post: what a reservation frees goes back to the shards it was drawn
--- from, what is debited is drawn from what was freed, and what is credited beyond that goes to this connection's own shard.
--- A debit without a reservation, such as a fee, is drawn from what is available. The caller keeps the accounts' modes from changing.
+-- Moves the shards of these accounts by the effects of a posting.
 create or replace function tekil.move_shards(effects tekil.effect_row[], accounts bigint[]) returns void
     language plpgsql
     set search_path = pg_catalog
@@ -92,14 +110,18 @@ declare
     unreserved record;
     bad bigint;
 begin
+    -- 1. A debit without a reservation, such as a fee, is drawn from what is available.
     for unreserved in
-        select e.account_id, -sum(e.amount_minor)::bigint as amount from unnest(effects) e where e.account_id = any (accounts)
+        select e.account_id, -sum(e.amount_minor)::bigint as amount
+          from unnest(effects) e where e.account_id = any (accounts)
          group by e.account_id having bool_and(e.part = 'entry') and sum(e.amount_minor) < 0 order by e.account_id
     loop
         if (tekil.draw_from_shards(unreserved.account_id, null, array[unreserved.amount]))[1] then
             accounts := array_remove(accounts, unreserved.account_id);
         end if;
     end loop;
+
+    -- 2. Lock this connection's shard, and those that the ending reservations were drawn from.
     perform from tekil.account_shard s
      where s.account_id = any (accounts)
        and (s.shard = pg_backend_pid() % (select a.shards from tekil.account a where a.account_id = s.account_id)
@@ -108,6 +130,7 @@ begin
                         where e.part = 'reservation' and e.account_id = s.account_id))
      order by s.account_id, s.shard for no key update;
 
+    -- 3. Return each leg to its shard, less what is debited. A net credit goes to this connection's shard.
     with posted as (
         select e.account_id, a.shards,
                coalesce(sum(e.amount_minor) filter (where e.part = 'entry'), 0)::bigint as amount
@@ -132,6 +155,7 @@ begin
               from moves x group by x.account_id, x.shard) m
      where s.account_id = m.account_id and s.shard = m.shard;
 
+    -- 4. The legs must have covered the debits.
     select p.account_id into bad
       from (select e.account_id, sum(e.amount_minor) filter (where e.part = 'entry') as amount
               from unnest(effects) e where e.account_id = any (accounts) group by e.account_id) p
