@@ -330,7 +330,7 @@ ChargeOutcome classify(const Adapter& adapter, const http::Outcome& outcome, con
     else
         applyError(report, charge.subject, isListed, charge.firstAttempt, result);
     if (result.isReplayedError && adapter.flowOf(charge.subject).takesNewKey())
-        result.code = "replayed_error"; // recovery.take_over counts these as spent keys
+        result.code = "replayed_error"; // leases.take_over counts these as spent keys
     return std::move(result);
 }
 

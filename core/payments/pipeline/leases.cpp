@@ -17,7 +17,7 @@ void renewLeases(Context& context, Flow& flow)
     const auto renew = [&context, held, now](db::Connection& connection) -> Result<void> {
         if (fault::at(fault::RenewBefore))
             return fault::away();
-        const auto renewed = connection.run(sql::operations::renewLeases,
+        const auto renewed = connection.run(sql::leases::renew,
                                             idsAndEpochs(held).add(milliseconds(context.options.lease)));
         if (!renewed)
             return renewed.error();
@@ -37,7 +37,7 @@ void renewLeases(Context& context, Flow& flow)
 void releaseLeases(const Context& context, Flow& flow, const Batch& batch)
 {
     const auto release = [batch, instance = context.options.instance](db::Connection& connection) -> Result<void> {
-        const auto done = connection.run(sql::operations::releaseLeases, idsAndEpochs(batch).add(instance));
+        const auto done = connection.run(sql::leases::release, idsAndEpochs(batch).add(instance));
         return done ? Result<void>() : done.error();
     };
     flow.defer({release,

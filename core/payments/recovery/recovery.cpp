@@ -25,7 +25,7 @@ constexpr std::int64_t kShutRoom = 2;    // of a provider that is not called: en
 constexpr std::int64_t kMostHeld = 8'000; // of all providers together: the other half of the room is for new payments
 constexpr std::int64_t kMaxFailed = 100; // asked at a time
 
-// Columns of recovery.take_over.
+// Columns of leases.take_over.
 enum Column {
     Id,
     Epoch,
@@ -146,7 +146,7 @@ Result<jobs::NextRun> Recovery::takeOver(db::Connection& connection)
     params.add(withOldLease(m_context)).add(providers).add(rooms);
     if (fault::at(fault::TakeoverBefore))
         return fault::away();
-    const auto rows = connection.run(sql::recovery::takeOver, params);
+    const auto rows = connection.run(sql::leases::takeOver, params);
     if (!rows)
         return rows.error();
     if (fault::at(fault::TakeoverAfter))

@@ -1,46 +1,54 @@
 -- The four steps of every operation: claim, accept, attempt and finish.
 
 -- name: claim
--- Resolves the defaults of new requests, and claims the keys of those that may be executed. operations.read_back explains the rest.
--- Nothing is claimed for the providers in :closed_providers: this engine takes on no new work for them at present.
--- It is null for requests that are written again after lost commits, which a pause does not stop either.
--- A token payment (:method) or a checkout (:checkout) has no payer. :features lists the features that a generic provider must have.
--- :refusing_kinds lists, for each request, the provider kinds that cannot take it, and the ids of providers that have throttled its kind.
--- An operation on an existing payment (:payment) has that payment's account and provider, which need no check.
--- A withdrawal's account is checked by its accept.
--- Requests with the same route share the merchant's and provider's checks.
+-- Resolves the defaults of new requests, and claims the keys of those that may be executed. See tekil.claim_keys.
+-- operations.read_back explains why any other request was not claimed.
+--   closed_providers  this engine takes no new work for them at present. Null for requests that are written again
+--                     after lost commits, which a pause does not stop either
+--   features          what a generic provider must support for the request
+--   refusing_kinds    the provider kinds that cannot take it, and the ids of providers that have throttled its kind
+--   payment           of a refund, capture or cancellation, whose account and provider need no check
 -- The arrays are unnested in the select list, because in FROM each would get a tuple store.
 -- offset 0: lookups go by key, however small the tables looked when this was planned.
--- parameters: merchant[] key[] id[] hash[] account[] provider[] customer[] type[] invoice[] is_number[] amount[] currency[]
--- parameters: description[] hash_version instance lease closed_providers method[] buyer[] credit_account[] refusing_kinds[] kind[]
--- parameters: payment[] checkout[] features[] destination[] metadata[]
+-- parameters: merchant[] key[] id[] hash[] account[] provider[] customer[] type[] invoice[] is_number[] amount[]
+-- parameters: currency[] description[] hash_version instance lease closed_providers method[] buyer[] credit_account[]
+-- parameters: refusing_kinds[] kind[] payment[] checkout[] features[] destination[] metadata[]
 with request as (
-    select unnest(:merchant::bigint[]) as merchant_id, unnest(:provider::text[]) as provider_name, unnest(:currency::text[]) as currency,
-           unnest(:kind::text[]) as kind, unnest(:features::text[]) as features, unnest(:refusing_kinds::text[]) as refusing_kinds,
-           unnest(:payment::uuid[]) is not null as has_payment,
-           row (unnest(:merchant), unnest(:key::text[]), unnest(:id::uuid[]), null, unnest(:payment), null, unnest(:hash::bytea[]),
-                unnest(:account::bigint[]), null, unnest(:customer::text[]), unnest(:type::text[]), unnest(:invoice::text[]),
-                unnest(:is_number::boolean[]), unnest(:amount::bigint[]), null, unnest(:description::text[]), unnest(:method::text[]),
-                unnest(:buyer::text[]), unnest(:credit_account::bigint[]), unnest(:checkout::text[]), unnest(:destination::text[]),
-                unnest(:metadata::text[]))::tekil.claim_row as claim),
+    select unnest(:merchant::bigint[]) as merchant_id, unnest(:provider::text[]) as provider_name,
+           unnest(:currency::text[]) as currency, unnest(:kind::text[]) as kind, unnest(:features::text[]) as features,
+           unnest(:refusing_kinds::text[]) as refusing_kinds, unnest(:payment::uuid[]) is not null as has_payment,
+           tekil.claim_row(
+               merchant_id => unnest(:merchant), idempotency_key => unnest(:key::text[]),
+               operation_id => unnest(:id::uuid[]), payment_id => unnest(:payment),
+               request_hash => unnest(:hash::bytea[]), account_id => unnest(:account::bigint[]),
+               credit_account_id => unnest(:credit_account::bigint[]), amount_minor => unnest(:amount::bigint[]),
+               customer_id => unnest(:customer::text[]), payment_type => unnest(:type::text[]),
+               invoice_id => unnest(:invoice::text[]), invoice_is_number => unnest(:is_number::boolean[]),
+               description => unnest(:description::text[]), metadata => unnest(:metadata::text[]),
+               payment_method => unnest(:method::text[]), buyer => unnest(:buyer::text[]),
+               checkout => unnest(:checkout::text[]), destination => unnest(:destination::text[])) as claim),
+-- Requests with the same route share the checks of their merchant and provider.
 route as (
-    select i.merchant_id, i.provider_name, i.currency, i.kind, i.features, i.refusing_kinds, i.has_payment, array_agg(i.claim) as claims
+    select i.merchant_id, i.provider_name, i.currency, i.kind, i.features, i.refusing_kinds, i.has_payment,
+           array_agg(i.claim) as claims
       from request i group by 1, 2, 3, 4, 5, 6, 7),
 allowed as (
     select i.claims, i.kind, i.currency, m.default_account_id, v.provider_id, v.kind = 'internal' as takes_wallets,
            case when m.amount_limit is not null
-                then m.amount_limit * 10::numeric ^ (select x.exponent from tekil.currency x where x.code = i.currency) end as limit_minor
+                then m.amount_limit * 10::numeric ^ (select x.exponent from tekil.currency x where x.code = i.currency)
+           end as limit_minor
       from route i
-      cross join lateral (
-           select x.default_account_id, x.default_provider_id, x.amount_limit, x.withdrawals_allowed from tekil.merchant x
-            where x.merchant_id = i.merchant_id and not x.disabled offset 0) m
-      cross join lateral (
+     cross join lateral (
+           select x.default_account_id, x.default_provider_id, x.amount_limit, x.withdrawals_allowed
+             from tekil.merchant x where x.merchant_id = i.merchant_id and not x.disabled offset 0) m
+     cross join lateral (
            select x.provider_id, x.kind, x.disabled, x.features from tekil.provider x
             where x.provider_id = case when i.provider_name is null then m.default_provider_id
                 else (select n.provider_id from tekil.provider n where n.name = i.provider_name) end offset 0) v
      where (:closed_providers::bigint[] is null
             or v.provider_id <> all (:closed_providers::bigint[])
-               and (i.kind not in ('refund', 'withdrawal') or not exists (select from tekil.outgoing_pause p where p.only_row)))
+               and (i.kind not in ('refund', 'withdrawal')
+                    or not exists (select from tekil.outgoing_pause p where p.only_row)))
        and (array[v.kind, v.provider_id::text] && string_to_array(i.refusing_kinds, ',')) is not true
        and (i.has_payment
             or not v.disabled and (i.kind <> 'withdrawal' or m.withdrawals_allowed)
@@ -49,13 +57,22 @@ allowed as (
                         else tekil.may_use_provider(i.merchant_id, v.provider_id) end)
     offset 0)
 select * from tekil.claim_keys(array(
-    select row (c.merchant_id, c.idempotency_key, c.operation_id, r.kind, c.payment_id, :hash_version::smallint, c.request_hash,
-                case when r.kind = 'withdrawal' then c.account_id when not t.by_card then w.account_id end,
-                r.provider_id, c.customer_id, c.payment_type, c.invoice_id, c.invoice_is_number, c.amount_minor, r.currency, c.description,
-                c.payment_method, c.buyer, c.credit_account_id, c.checkout, c.destination, c.metadata)::tekil.claim_row
-      from allowed r, unnest(r.claims) c, lateral (select coalesce(c.payment_method, c.checkout) is not null as by_card) t,
-           lateral (select case when t.by_card then c.credit_account_id else coalesce(c.account_id, r.default_account_id) end as account_id) w
-     where c.payment_id is not null or r.kind = 'withdrawal'
+    select tekil.claim_row(
+               merchant_id => c.merchant_id, idempotency_key => c.idempotency_key, operation_id => c.operation_id,
+               kind => r.kind, payment_id => c.payment_id, provider_id => r.provider_id,
+               hash_version => :hash_version::smallint, request_hash => c.request_hash,
+               account_id => case when r.kind = 'withdrawal' then c.account_id when not t.by_card then w.account_id end,
+               credit_account_id => c.credit_account_id, amount_minor => c.amount_minor, currency => r.currency,
+               customer_id => c.customer_id, payment_type => c.payment_type, invoice_id => c.invoice_id,
+               invoice_is_number => c.invoice_is_number, description => c.description, metadata => c.metadata,
+               payment_method => c.payment_method, buyer => c.buyer, checkout => c.checkout,
+               destination => c.destination)
+      from allowed r, unnest(r.claims) c,
+           -- A token payment or a checkout has no payer, but may name an account to credit.
+           lateral (select coalesce(c.payment_method, c.checkout) is not null as by_card) t,
+           lateral (select case when t.by_card then c.credit_account_id
+                                else coalesce(c.account_id, r.default_account_id) end as account_id) w
+     where c.payment_id is not null or r.kind = 'withdrawal' -- its accept checks its account
         or (r.limit_minor is null or c.amount_minor <= r.limit_minor)
            and (t.by_card and w.account_id is null
                 or (select a.kind <> 'system' and a.status = 'open' and a.currency = r.currency
@@ -106,10 +123,6 @@ select i.merchant_id, i.idempotency_key, i.operation_id, i.kind, :instance::uuid
   from unnest(:merchant::bigint[], :key::text[], :id::uuid[], :kind::text[], :times::bigint[], :age_us::bigint[])
        as i (merchant_id, idempotency_key, operation_id, kind, times, age_us)
  order by i.age_us desc
-
--- name: release_leases
--- Gives back what has no open attempt. See tekil.release_leases.
-select tekil.release_leases($1::uuid[], $2::bigint[], $3::uuid)
 
 -- name: queued_outcomes
 -- The queued operations among $1 that are no longer Processing, with the stored response and the provider's outcome.
@@ -202,23 +215,6 @@ select o.amount_minor, o.currency, (select m.api_version from tekil.merchant m w
        select w.merchant_id, w.amount_minor, w.currency from tekil.withdrawal w where w.withdrawal_id = i.id
        limit 1) o on true
  order by i.ordinality
-
--- name: renew_leases
--- Renews the leases of operations that this engine still works on. One that is not returned is no longer its own.
--- A locked record is left for the next time, so that it delays no other.
-with own as (
-    select r.operation_id, r.lease_epoch
-      from unnest($1::uuid[], $2::bigint[]) as i (operation_id, lease_epoch)
-      join tekil.idempotency_record r on r.operation_id = i.operation_id and r.lease_epoch = i.lease_epoch
-     where r.completed_at is null),
-held as (
-    select r.operation_id, r.merchant_id, r.idempotency_key from own join tekil.idempotency_record r using (operation_id, lease_epoch)
-       for no key update of r skip locked),
-renewed as (
-    update tekil.idempotency_record r set locked_until = clock_timestamp() + $3::interval
-      from held h where (r.operation_id, r.merchant_id, r.idempotency_key) = (h.operation_id, h.merchant_id, h.idempotency_key)
-    returning r.operation_id)
-select o.operation_id, o.operation_id in (select operation_id from renewed) as is_renewed from own o
 
 -- name: read_back
 -- Why each request was not claimed. It is a statement of its own, because a claim's snapshot misses the record that it waited for.

@@ -1,16 +1,28 @@
--- Step 3 of every operation: the record of each request to a provider.
+-- Step 3 of every operation: record each request to the provider before it is sent.
+--
+-- An attempt is committed before its first byte leaves. So after any crash the rows say which of two cases holds:
+--   no attempt, or only not_sent ones   the provider has nothing, and the operation can be sent or failed
+--   any other attempt                   the provider may have executed it, and only evidence can end it
+--
+-- Each attempt has a deadline, send_before, after which its sender must not write. It is never later than the end of
+-- the lease, so an engine that was paused cannot send once another may have taken over. The provider gets it too.
+--
+-- No transaction is open during the call. When the response comes, or the timeout ends the wait, the engine classifies
+-- it (Proof in core/providers/provider.h) and passes it to finish.sql, which closes the attempt.
+--
+-- Locks: records in key order, and then the payments of prepared charges.
 
--- Commits, before its first byte, each request to a provider that is about to be sent, under the lease.
--- remaining_us counts from now to send_before: the lease's end, the key window's or the send deadline's, less a margin.
--- A row that does not come back has lost its lease or has ended; refusal says why one may not be sent any more.
--- Outgoing money that tekil.send_obstacles stops is refused as if its deadline had passed, and the engine then finishes it as expired.
--- Outgoing money that waits for an event (tekil.awaits_event) is refused as event_waiting, and the engine tries again.
--- provider_versions are those of the settings that the engine would send with; an outdated one is refused as provider_changed.
--- references_ are the provider's ids of prepared charges, which are committed here, before the charge is confirmed.
--- Asked again after a lost answer, it tells the attempt that is already open under the same lease. That attempt may not be on
--- a synchronous standby yet, but the record's lock is a write, so this commit waits for it.
+-- Opens an attempt for each operation whose lease the caller holds. One that has lost its lease or has ended is not
+-- returned. remaining_us counts from now to send_before. A refusal says why nothing may be sent:
+--   send_deadline      it is too late, or tekil.send_obstacles stops it; the engine finishes it as expired
+--   provider_changed   provider_versions names outdated settings; the engine reads them again
+--   event_waiting      a stored event may stop it; the engine tries again
+-- references_ are the provider's ids of prepared charges, which must be stored before the charge is confirmed.
+-- Repeated after a COMMIT without a reply, it returns the attempt that is already open under this lease. That attempt
+-- may not have reached a synchronous standby yet, but the record's lock is a write, so this commit waits for it.
 create or replace function tekil.open_attempts(operation_ids uuid[], lease_epochs bigint[], request_bodies text[],
-    instance uuid, lease interval, margin interval, provider_versions int[] default null, references_ text[] default null)
+    instance uuid, lease interval, margin interval, provider_versions int[] default null,
+    references_ text[] default null)
     returns table (operation_id uuid, attempt int, send_before text, remaining_us bigint, refusal text)
     language plpgsql
     set search_path = pg_catalog
@@ -18,83 +30,113 @@ as $$
 #variable_conflict use_column
 declare
     held tekil.attempt_row[];
-    moment timestamptz;
-    soonest timestamptz;
+    first_lease_end timestamptz;
     outgoing uuid[];
     waiting uuid[];
     stopped uuid[];
+    moment timestamptz;
 begin
-    select array_agg(row (l.operation_id, l.lease_epoch, l.request_body, l.invoice_id,
-               l.locked_until, l.provider_version, l.reference)::tekil.attempt_row), min(l.locked_until),
-           array_agg(l.operation_id) filter (where l.kind in ('refund', 'withdrawal'))
-      into held, soonest, outgoing
-      from (select r.operation_id, r.kind, i.lease_epoch, i.request_body, r.invoice_id, r.locked_until,
-                   i.provider_version, i.reference
+    -- 1. Lock the records that are still open under these lease epochs.
+    select array_agg(tekil.attempt_row(
+               operation_id => l.operation_id, lease_epoch => l.lease_epoch, request_body => l.request_body,
+               invoice_id => l.invoice_id, locked_until => l.locked_until, provider_version => l.provider_version,
+               reference => l.reference)),
+           min(l.locked_until), array_agg(l.operation_id) filter (where l.kind in ('refund', 'withdrawal'))
+      into held, first_lease_end, outgoing
+      from (select i.*, r.kind, r.invoice_id, r.locked_until
               from unnest(operation_ids, lease_epochs, request_bodies, provider_versions, references_)
                    as i (operation_id, lease_epoch, request_body, provider_version, reference)
               join tekil.idempotency_record r on r.operation_id = i.operation_id and r.lease_epoch = i.lease_epoch
              where r.completed_at is null
              order by r.merchant_id, r.idempotency_key for no key update of r) l;
+
+    -- 2. Check outgoing money once more. In this order, so that the second statement sees an event that is applied
+    -- between the two.
     if outgoing is not null then
-        -- In this order, so that an event that is applied in between is seen by the second statement.
         waiting := array(select o.id from unnest(outgoing) o (id) where tekil.awaits_event(o.id));
         stopped := array(select o.operation_id from tekil.send_obstacles(outgoing) o);
     end if;
-    moment := clock_timestamp();
 
-    if soonest < moment + lease * 0.5 then
+    -- 3. Renew the leases that are more than half used.
+    moment := clock_timestamp();
+    if first_lease_end < moment + lease * 0.5 then
         update tekil.idempotency_record r set locked_until = moment + lease
           from unnest(held) h where r.operation_id = h.operation_id and h.locked_until < moment + lease * 0.5;
     end if;
 
+    -- 4. Store the ids of prepared charges, and the attempts.
     if cardinality(array_remove(references_, null)) > 0 then
         perform tekil.keep_prepared(held);
     end if;
-
-    return query
-    with input as (
-        select h.operation_id, h.lease_epoch, o.provider_id,
-               nullif(h.request_body, tekil.charge_json(h.operation_id, h.invoice_id, o.amount_minor, o.currency, u.exponent)) as request_body,
-               least(case when h.locked_until < moment + lease * 0.5 then moment + lease else h.locked_until end,
-                     case when v.can_idempotent and a.first_at is not null then a.first_at + v.key_window end,
-                     case when a.is_earlier or h.provider_version <> v.version
-                               or a.first_at is null and h.operation_id = any (stopped || waiting) then moment end,
-                     o.created_at + v.send_deadline) - margin as send_before,
-               coalesce(a.last, 0) + 1 as attempt, a.any_open is true as already, v.version,
-               h.provider_version <> v.version as is_outdated,
-               a.first_at is null and h.operation_id = any (waiting) and h.operation_id <> all (stopped) as is_waiting
-          from unnest(held) h
-          cross join lateral (select x.provider_id, x.amount_minor, x.currency, x.created_at from tekil.operation x
-                               where x.operation_id = h.operation_id limit 1) o
-          join tekil.provider v on v.provider_id = o.provider_id
-          join tekil.currency u on u.code = o.currency
-          cross join lateral (select max(x.attempt) as last,
-                                     min(x.started_at) filter (where x.state <> 'not_sent') as first_at,
-                                     bool_or(x.state = 'open') as any_open,
-                                     bool_or(x.state <> 'not_sent'
-                                             and tekil.of_earlier_account(x.provider_version, x.started_at, v.account_version, v.switched_until)) as is_earlier
-                                from tekil.provider_attempt x where x.operation_id = h.operation_id) a),
-    opened as (
-        insert into tekil.stored_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body,
-            send_before, state, started_at, provider_version, start_event)
-        select i.operation_id, i.attempt, i.provider_id, i.lease_epoch, instance, i.request_body, i.send_before, 'open', moment,
-               i.version, nextval('tekil.key_event_event_id_seq')
-          from input i where i.send_before > moment and not i.already)
-    select i.operation_id, x.attempt, tekil.utc_text(x.send_before),
-           (extract(epoch from x.send_before - clock_timestamp()) * 1000000)::bigint,
-           case when x.attempt is not null then null when i.is_outdated then 'provider_changed'
-                when i.is_waiting then 'event_waiting' else 'send_deadline' end
-      from input i
-      left join lateral (
-           select i.attempt, i.send_before where i.send_before > moment and not i.already
-           union all
-           select a.attempt, a.send_before from tekil.provider_attempt a
-            where i.already and a.operation_id = i.operation_id and a.state = 'open'
-              and a.lease_epoch = i.lease_epoch and a.instance_id = instance) x on true
-     where x.attempt is not null or not i.already;
+    return query select * from tekil.write_attempts(held, waiting, stopped, instance, moment, lease, margin);
 end
 $$;
-grant execute on function tekil.open_attempts(uuid[], bigint[], text[], uuid, interval, interval, int[], text[]) to tekil_engine;
+grant execute on function tekil.open_attempts(uuid[], bigint[], text[], uuid, interval, interval, int[], text[])
+    to tekil_engine;
+
+-- Gives each locked operation its send deadline, and writes an attempt if that has not passed and none is open.
+create or replace function tekil.write_attempts(held tekil.attempt_row[], waiting uuid[], stopped uuid[], instance uuid,
+    moment timestamptz, lease interval, margin interval)
+    returns table (operation_id uuid, attempt int, send_before text, remaining_us bigint, refusal text)
+    language plpgsql
+as $$
+#variable_conflict use_column
+begin
+    return query
+    with planned as (
+        select h.operation_id, h.lease_epoch, o.provider_id, v.version,
+               coalesce(a.last_attempt, 0) + 1 as attempt, a.is_open is true as is_open,
+               -- A body that can be derived from the payment is not stored.
+               nullif(h.request_body,
+                      tekil.charge_json(h.operation_id, h.invoice_id, o.amount_minor, o.currency, u.exponent))
+                   as request_body,
+               least(-- The end of the lease.
+                     case when h.locked_until < moment + lease * 0.5 then moment + lease else h.locked_until end,
+                     -- A repeat must arrive while the provider still knows its key.
+                     case when v.can_idempotent then a.first_sent_at + v.key_window end,
+                     -- Nothing is sent long after it was requested.
+                     o.created_at + v.send_deadline,
+                     -- Nothing is sent to another account, with outdated settings, or against an obstacle.
+                     case when a.went_to_earlier_account or h.provider_version <> v.version
+                            or a.first_sent_at is null and h.operation_id = any (stopped || waiting) then moment end
+               ) - margin as send_before,
+               case when h.provider_version <> v.version then 'provider_changed'
+                    when a.first_sent_at is null and h.operation_id = any (waiting)
+                     and h.operation_id <> all (stopped) then 'event_waiting'
+                    else 'send_deadline' end as refusal
+          from unnest(held) h
+         cross join lateral (select x.provider_id, x.amount_minor, x.currency, x.created_at from tekil.operation x
+                              where x.operation_id = h.operation_id limit 1) o
+          join tekil.provider v on v.provider_id = o.provider_id
+          join tekil.currency u on u.code = o.currency
+         cross join lateral (
+               select max(x.attempt) as last_attempt, bool_or(x.state = 'open') as is_open,
+                      min(x.started_at) filter (where x.state <> 'not_sent') as first_sent_at,
+                      bool_or(x.state <> 'not_sent' and tekil.of_earlier_account(
+                          x.provider_version, x.started_at, v.account_version, v.switched_until))
+                          as went_to_earlier_account
+                 from tekil.provider_attempt x where x.operation_id = h.operation_id) a),
+    opened as (
+        insert into tekil.stored_attempt (
+               operation_id, attempt, state, provider_id, provider_version, lease_epoch, instance_id,
+               request_body, send_before, started_at, start_event)
+        select p.operation_id, p.attempt, 'open', p.provider_id, p.version, p.lease_epoch, instance,
+               p.request_body, p.send_before, moment, nextval('tekil.key_event_event_id_seq')
+          from planned p where p.send_before > moment and not p.is_open)
+    select p.operation_id, own.attempt, tekil.utc_text(own.send_before),
+           (extract(epoch from own.send_before - clock_timestamp()) * 1000000)::bigint,
+           case when own.attempt is null then p.refusal end
+      from planned p
+      left join lateral (
+           select p.attempt, p.send_before where p.send_before > moment and not p.is_open
+           union all
+           select a.attempt, a.send_before from tekil.provider_attempt a
+            where p.is_open and a.operation_id = p.operation_id and a.state = 'open'
+              and a.lease_epoch = p.lease_epoch and a.instance_id = instance) own on true
+     where own.attempt is not null or not p.is_open;
+end
+$$;
+grant execute on function tekil.write_attempts to tekil_engine;
 
 -- Stores the provider's ids of prepared charges. The caller holds the records.
 create or replace function tekil.keep_prepared(held tekil.attempt_row[]) returns void
@@ -102,24 +144,31 @@ create or replace function tekil.keep_prepared(held tekil.attempt_row[]) returns
     set search_path = pg_catalog
 as $$
 begin
-    perform from tekil.payment p where p.operation_id = any (array(select h.operation_id from unnest(held) h where h.reference is not null))
+    perform from tekil.payment p
+      where p.operation_id = any (array(select h.operation_id from unnest(held) h where h.reference is not null))
       order by p.operation_id for no key update;
     with kept as (
         update tekil.payment p set provider_reference = h.reference
           from unnest(held) h, tekil.provider v
-         where p.operation_id = h.operation_id and h.reference is distinct from p.provider_reference and h.reference is not null
+         where p.operation_id = h.operation_id
+           and h.reference is not null and h.reference is distinct from p.provider_reference
            and v.provider_id = p.provider_id and v.version = h.provider_version
         returning p.provider_id, p.provider_reference, p.operation_id),
-    steps as (update tekil.payment_step s set provider_reference = k.provider_reference from kept k where s.operation_id = k.operation_id)
-    insert into tekil.prepared_charge (provider_id, reference, operation_id) select * from kept on conflict do nothing;
+    steps as (
+        update tekil.payment_step s set provider_reference = k.provider_reference
+          from kept k where s.operation_id = k.operation_id)
+    insert into tekil.prepared_charge (provider_id, reference, operation_id)
+    select k.provider_id, k.provider_reference, k.operation_id from kept k
+        on conflict do nothing;
 end
 $$;
 grant execute on function tekil.keep_prepared(tekil.attempt_row[]) to tekil_engine;
 
--- Stores the responses with their attempts. Returns the ordinary ones, where the sender reports a capture or a decline: their
--- event is derived from the attempt.
-create or replace function tekil.close_attempts(reported tekil.finish_row[], answers text[], instance uuid, moment timestamptz)
-    returns uuid[]
+-- Closes attempts with their responses. One that was closed without a response can still get a late one.
+-- Returns the ordinary ones, where the sender itself reports a capture or a decline. Their event in the key's history
+-- is derived from the attempt.
+create or replace function tekil.close_attempts(reported tekil.finish_row[], answers text[], instance uuid,
+    moment timestamptz) returns uuid[]
     language plpgsql
     set search_path = pg_catalog
 as $$
@@ -129,16 +178,20 @@ begin
     with closed as (
         update tekil.stored_attempt a
            set state = case when o.outcome in ('not_sent', 'expired') then 'not_sent'
-                            when o.http_status is null then 'no_answer' else 'answered' end,
+                            when o.http_status is null then 'no_answer'
+                            else 'answered' end,
                http_status = o.http_status, why = o.code, ended_at = moment,
                -- The engine masks a charge's token. It does not know the one that another kind's response may repeat.
-               answer_body = left(case o.kind when 'payment' then answers[o.arrival] else tekil.mask_payment_method(answers[o.arrival]) end, 65536),
+               answer_body = left(case o.kind when 'payment' then answers[o.arrival]
+                                              else tekil.mask_payment_method(answers[o.arrival]) end, 65536),
                end_event = case when o.outcome in ('captured', 'declined') and o.was is not null and not o.asked
-                                     and o.http_status is not null and o.reference is not null and a.instance_id = instance
+                                 and o.http_status is not null and o.reference is not null and a.instance_id = instance
                                 then nextval('tekil.key_event_event_id_seq') end
           from unnest(reported) o
          where a.operation_id = o.operation_id and a.attempt = o.attempt
-           and (a.state = 'open' or a.state = 'no_answer' and o.http_status is not null and (o.outcome <> 'not_sent' or a.why = 'sender_lost'))
+           and (a.state = 'open'
+                or a.state = 'no_answer' and o.http_status is not null
+                   and (o.outcome <> 'not_sent' or a.why = 'sender_lost'))
         returning a.operation_id, a.end_event)
     select coalesce(array_agg(c.operation_id), '{}') into ordinary from closed c where c.end_event is not null;
     return ordinary;
@@ -155,17 +208,18 @@ as $$
     select exists (
         select from tekil.provider_attempt a
          where a.operation_id = id
-           -- An event may have ended a payment's first step while its sender was lost, and then nobody closes the attempt.
+           -- An event may have ended a payment's first step while its sender was lost. Nobody closes that attempt.
            and (select s.completed_at from tekil.payment_step s where s.operation_id = id) is null
            and (a.state = 'open'
                 or not_executed and a.send_before > clock_timestamp() and a.end_event is null
-                   and not exists (select from tekil.payment p join tekil.key_event k using (merchant_id, idempotency_key)
-                                    where p.operation_id = id and k.kind in ('answer', 'no_answer', 'not_sent')
-                                      and k.instance_id = a.instance_id and (k.facts ->> 'attempt')::int = a.attempt)))
+                   and not exists (
+                       select from tekil.payment p join tekil.key_event k using (merchant_id, idempotency_key)
+                        where p.operation_id = id and k.kind in ('answer', 'no_answer', 'not_sent')
+                          and k.instance_id = a.instance_id and (k.facts ->> 'attempt')::int = a.attempt)))
 $$;
 grant execute on function tekil.may_be_under_way to tekil_engine;
 
--- Whether an attempt went, or may have gone, to an earlier account at its provider. The current account knows nothing of it.
+-- Whether an attempt went, or may have gone, to an earlier account at its provider. The current one never saw it.
 create or replace function tekil.of_earlier_account(provider_version int, started_at timestamptz, account_version int,
     switched_until timestamptz) returns boolean
     language sql immutable parallel safe
@@ -175,7 +229,8 @@ grant execute on function tekil.of_earlier_account(int, timestamptz, int, timest
 -- The attempts with their request bodies, whether those are stored or derived.
 create or replace view tekil.attempt_request as
 select a.operation_id, a.attempt, a.state, a.started_at, a.send_before, a.provider_version,
-       coalesce(a.request_body, (select t.charge from tekil.payment_text t where t.operation_id = a.operation_id)) as request_body,
+       coalesce(a.request_body, (select t.charge from tekil.payment_text t where t.operation_id = a.operation_id))
+           as request_body,
        a.why
   from tekil.provider_attempt a;
 grant select on tekil.attempt_request to tekil_engine;

@@ -1,23 +1,31 @@
--- Step 4 of every operation: its state, its posting and its response.
-
--- Closes attempts, decides each operation's state, and passes it to tekil.end_operations, all in one transaction. Outcomes:
---   captured            the provider executed it: Completed
---   authorized, awaiting  an authorization or a checkout has its hold or its page: Completed
---   declined, refused   Failed
---   lapsed              its page or hold has ended unpaid: Failed
---   returned            a withdrawal has come back: Failed, or reversed if it was Completed
---   unknown             Unknown
---   not_sent            no byte left, or the request was not executed: no change
---   expired             Failed if nothing was ever sent and the send deadline has passed, or tekil.send_obstacle stops it; else no change
---   not_found           Failed if that is final at this provider and late enough; else Unknown
---   left                an Unknown one that no engine can advance: it is due again in a day
---                       With the code no_page, a checkout whose page is overdue: Failed if tekil.lacks_page
--- tekil.report_rule decides what a report does to an operation that has ended. `details` has JSON for tekil.follow_provider.
--- sent_after_us counts from the attempt's start to its first byte. Results, in the order given: done | lost (the lease). Safe to repeat.
+-- Step 4 of every operation: decide its state from the provider's outcome.
+--
+-- Money moves only on positive evidence. A capture makes the operation Completed, and a decline makes it Failed.
+-- A timeout, a broken connection or an unreadable response proves neither, so the operation becomes Unknown: it keeps
+-- its reservation, its invoice and its key, and its client gets 202. Its lease is released, and any engine asks the
+-- provider later (sql/queries/payments/leases.sql). That inquiry's outcome comes here again. If the provider cannot be
+-- asked, only its event, its settlement file or two operators end the operation.
+--
+-- An outcome counts only under the current lease epoch, so an engine that was overtaken changes nothing. A capture or
+-- a decline is the exception, because no other engine could learn anything better. An operation that has ended never
+-- changes, so this step is safe to repeat. A report that contradicts a final state opens a case.
+--
 -- Locks: records, payments, the kind's rows, reservations, accounts, each in key order.
+-- end.sql writes what is decided here, in the same transaction.
+
+-- Finishes a batch of attempts and inquiries (`asked`). Outcomes, and the states that they give:
+--   captured                       Completed: the provider executed it
+--   authorized, awaiting           Completed: an authorization has its hold, or a checkout its page
+--   declined, refused, lapsed      Failed
+--   returned                       Failed, or reversed if the withdrawal was Completed
+--   unknown                        Unknown
+--   not_sent                       unchanged: no byte left, or the provider did not execute the request
+--   expired, not_found, left       see tekil.state_from_attempts; `left` means that no engine can advance it
+-- `details` has JSON for tekil.follow_provider. sent_after_us counts from the attempt's start to its first byte.
+-- Results, in the order given: done | lost (the lease).
 create or replace function tekil.finish_operations(operation_ids uuid[], lease_epochs bigint[], attempts int[],
-    outcomes text[], references_ text[], codes text[], http_statuses int[], answers text[], instance uuid, asked boolean[],
-    sent_after_us bigint[] default null, sent_late boolean[] default null, details text[] default null)
+    outcomes text[], references_ text[], codes text[], http_statuses int[], answers text[], instance uuid,
+    asked boolean[], sent_after_us bigint[] default null, sent_late boolean[] default null, details text[] default null)
     returns table (operation_id uuid, result text, status text, response_status smallint, response_body text)
     language plpgsql
     set search_path = pg_catalog
@@ -33,35 +41,43 @@ declare
     moves tekil.stage_move[] := '{}';
     contradictions tekil.report_row[];
 begin
-    if true = any (asked) then -- a report about a staged payment may end its open step
-        perform from tekil.idempotency_record r
-          where r.operation_id = any (operation_ids || array(select tekil.open_step(s.payment_id) from tekil.payment_step s
-                                                              where s.operation_id = any (operation_ids)))
-          order by r.merchant_id, r.idempotency_key for no key update;
-    end if;
-    held := tekil.lock_outcomes(operation_ids, lease_epochs, attempts, outcomes, references_, codes, http_statuses, asked);
+    -- 1. Lock the operations, and keep the outcomes that count.
+    held := tekil.lock_outcomes(operation_ids, lease_epochs, attempts, outcomes, references_, codes, http_statuses,
+                                asked);
     moment := clock_timestamp();
     perform tekil.lock_payments(operation_ids);
     perform tekil.expand_payments(operation_ids);
+
+    -- 2. Close the attempts. A capture or a decline has decided its state; decide the others.
     ordinary := tekil.close_attempts(held, answers, instance, moment);
     if cardinality(ordinary) < cardinality(held) then
         held := tekil.decide_states(held, moment);
-        perform tekil.record_unusual_outcomes(array(select h from unnest(held) h where h.operation_id not in (select unnest(ordinary))),
+        perform tekil.record_unusual_outcomes(
+            array(select h from unnest(held) h where h.operation_id not in (select unnest(ordinary))),
             instance, moment);
     end if;
-    -- The rule of any other response to an open operation is `apply`, and its attempt keeps it.
-    if cardinality(held) < cardinality(operation_ids) or true = any (asked) or codes && '{amount_mismatch,settlement}' then
-        reported := array(select row (i.arrival, i.id, null, null, null, null, null, i.attempt, i.outcome, i.reference, i.code, i.http_status,
-                                      i.asked, true, null, null, null)::tekil.finish_row
-                            from unnest(operation_ids, attempts, outcomes, references_, codes, http_statuses, asked)
-                                 with ordinality as i (id, attempt, outcome, reference, code, http_status, asked, arrival));
-        lost := array(select r from unnest(reported) r where r.operation_id not in (select h.operation_id from unnest(held) h));
-        perform tekil.keep_late_outcomes(lost, answers, instance, moment) where cardinality(lost) > 0;
-        select * into steps, moves, contradictions from tekil.route_reports(array(
-            select r from unnest(reported) r where r.asked or r.code in ('amount_mismatch', 'settlement')
-                or r.operation_id in (select l.operation_id from unnest(lost) l)), answers, details, instance, moment);
+
+    -- 3. Keep the outcomes that came too late. These, and inquiries, are reports that tekil.report_rule judges: one
+    -- may end a further step, move a two-step payment, or contradict a final state.
+    if cardinality(held) < cardinality(operation_ids) or true = any (asked)
+       or codes && '{amount_mismatch,settlement}' then
+        reported := tekil.as_reported(operation_ids, attempts, outcomes, references_, codes, http_statuses, asked);
+        lost := array(select r from unnest(reported) r
+                       where r.operation_id not in (select h.operation_id from unnest(held) h));
+        if cardinality(lost) > 0 then
+            perform tekil.keep_late_outcomes(lost, answers, instance, moment);
+        end if;
+        select * into steps, moves, contradictions
+          from tekil.route_reports(array(select r from unnest(reported) r
+                                          where r.asked or r.code in ('amount_mismatch', 'settlement')
+                                             or r.operation_id in (select l.operation_id from unnest(lost) l)),
+                                   answers, details, instance, moment);
     end if;
+
+    -- 4. Write the states, the postings and the responses.
     perform tekil.end_operations(held || steps, 'engine ' || instance, instance, moment, details, moves);
+
+    -- 5. Keep evidence, and open a case for whatever an operator must see.
     if 'returned' = any (outcomes) then
         perform tekil.observe_return(l, answers[l.arrival], instance) from unnest(lost) l where l.outcome = 'returned';
     end if;
@@ -75,37 +91,52 @@ begin
        or exists (select from unnest(held || lost) h where h.is_overtaken and h.attempt is not null) then
         perform tekil.open_outcome_cases(held || lost, answers, sent_after_us, sent_late, instance);
     end if;
+
     return query
-    select i.id, case when i.id in (select l.operation_id from unnest(lost) l) then 'lost' else 'done' end, r.status, r.response_status, r.response_body
-      from unnest(operation_ids) with ordinality i (id, arrival) left join tekil.key_response r on r.operation_id = i.id order by i.arrival;
+    select i.id, case when i.id in (select l.operation_id from unnest(lost) l) then 'lost' else 'done' end,
+           r.status, r.response_status, r.response_body
+      from unnest(operation_ids) with ordinality i (id, arrival)
+      left join tekil.key_response r on r.operation_id = i.id
+     order by i.arrival;
 end
 $$;
 grant execute on function tekil.finish_operations to tekil_engine;
 
--- Locks the records in key order, and returns the outcomes that count: those of the lease holder, and a provider's capture or
--- decline from anyone, because no other engine can learn better. States that need the attempts are left to tekil.decide_states.
--- Anyone may also say that a checkout's page is overdue.
-create or replace function tekil.lock_outcomes(operation_ids uuid[], lease_epochs bigint[], attempts int[], outcomes text[],
-    references_ text[], codes text[], http_statuses int[], asked boolean[]) returns tekil.finish_row[]
+-- Locks the records in key order, and returns the outcomes that count. `becomes` is set where the outcome decides it.
+create or replace function tekil.lock_outcomes(operation_ids uuid[], lease_epochs bigint[], attempts int[],
+    outcomes text[], references_ text[], codes text[], http_statuses int[], asked boolean[]) returns tekil.finish_row[]
     language plpgsql
     set search_path = pg_catalog
 as $$
 declare
     held tekil.finish_row[];
 begin
-    select array_agg(row (l.arrival, l.operation_id, l.kind, l.merchant_id, l.idempotency_key, l.amount_minor, l.currency, l.attempt,
-               l.outcome, l.reference, l.code, l.http_status, l.asked, l.current_epoch <> l.lease_epoch, l.status,
-               case when l.outcome in ('captured', 'authorized', 'awaiting') then 'Completed'
-                    when l.outcome in ('declined', 'refused', 'lapsed', 'returned') then 'Failed' end,
-               null)::tekil.finish_row)
+    if true = any (asked) then -- a report about a two-step payment may end its open step too
+        perform from tekil.idempotency_record r
+          where r.operation_id = any (operation_ids || array(select tekil.open_step(s.payment_id)
+                                                               from tekil.payment_step s
+                                                              where s.operation_id = any (operation_ids)))
+          order by r.merchant_id, r.idempotency_key for no key update;
+    end if;
+    select array_agg(tekil.finish_row(
+               arrival => l.arrival, operation_id => l.operation_id, kind => l.kind, merchant_id => l.merchant_id,
+               idempotency_key => l.idempotency_key, amount_minor => l.amount_minor, currency => l.currency,
+               attempt => l.attempt, outcome => l.outcome, reference => l.reference, code => l.code,
+               http_status => l.http_status, asked => l.asked, is_overtaken => l.current_epoch <> l.lease_epoch,
+               was => l.status,
+               becomes => case when l.outcome in ('captured', 'authorized', 'awaiting') then 'Completed'
+                               when l.outcome in ('declined', 'refused', 'lapsed', 'returned') then 'Failed' end))
       into held
-      from (select i.*, r.kind, r.merchant_id, r.idempotency_key, r.amount_minor, r.currency, r.status, r.lease_epoch as current_epoch
+      from (select i.*, r.kind, r.merchant_id, r.idempotency_key, r.amount_minor, r.currency, r.status,
+                   r.lease_epoch as current_epoch
               from unnest(operation_ids, lease_epochs, attempts, outcomes, references_, codes, http_statuses, asked)
-                   with ordinality as i (operation_id, lease_epoch, attempt, outcome, reference, code, http_status, asked, arrival)
+                   with ordinality
+                   as i (operation_id, lease_epoch, attempt, outcome, reference, code, http_status, asked, arrival)
               join tekil.idempotency_record r on r.operation_id = i.operation_id
              order by r.merchant_id, r.idempotency_key for no key update of r) l
      where l.status in ('Processing', 'Unknown')
        and case when l.outcome in ('authorized', 'awaiting', 'lapsed') then l.kind in ('authorization', 'checkout')
+                -- Any engine may find that a checkout's page is overdue.
                 when (l.outcome, l.code) = ('left', 'no_page') then tekil.lacks_page(l.operation_id)
                 else l.current_epoch = l.lease_epoch or l.outcome in ('captured', 'declined', 'returned') end;
     return coalesce(held, '{}');
@@ -113,7 +144,7 @@ end
 $$;
 grant execute on function tekil.lock_outcomes to tekil_engine;
 
--- Decides the states that a capture or a decline has not decided, from the attempts, which are closed by now.
+-- Gives a state to each outcome that has none yet. The attempts are closed by now.
 -- An operation whose accept was lost in a failover is left out.
 create or replace function tekil.decide_states(held tekil.finish_row[], moment timestamptz) returns tekil.finish_row[]
     language plpgsql stable
@@ -125,51 +156,121 @@ declare
         select array_agg(h.operation_id) from unnest(held) h
          where h.outcome = 'expired' and h.kind in ('refund', 'withdrawal') and h.was = 'Processing'
            and h.code is distinct from 'inquiry_failed'
-           and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent'));
-    obstacles constant jsonb := (select jsonb_object_agg(o.operation_id, o.obstacle) from tekil.send_obstacles(unsent) o);
+           and not exists (select from tekil.provider_attempt a
+                            where a.operation_id = h.operation_id and a.state <> 'not_sent'));
+    obstacles constant jsonb := (
+        select jsonb_object_agg(o.operation_id, o.obstacle) from tekil.send_obstacles(unsent) o);
+    reported tekil.finish_row;
+    decided tekil.finish_row[] := '{}';
 begin
-    return array(
-        select row (h.arrival, h.operation_id, h.kind, h.merchant_id, h.idempotency_key, h.amount_minor, h.currency, h.attempt,
-                    h.outcome, h.reference, coalesce(s.obstacle, h.code), h.http_status, h.asked, h.is_overtaken, h.was, coalesce(h.becomes, (select case
-            -- The server has restarted since, perhaps from a snapshot, and the provider could not be asked.
-            when h.outcome = 'expired' and h.code = 'inquiry_failed' and o.created_at + v.send_deadline <= moment
-                 and (select x.id_made_at from tekil.operation x where x.operation_id = h.operation_id limit 1)
-                     < pg_postmaster_start_time() then 'Unknown'
-            -- No byte was ever sent, and none will be.
-            when s.obstacle is not null then 'Failed'
-            when h.outcome = 'expired' and o.created_at + v.send_deadline <= moment
-                 and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent')
-                then 'Failed'
-            -- A page whose address nobody has received cannot be paid, so it fails once Tekil has no way or no time left to get it.
-            when h.kind = 'checkout' and (h.outcome in ('not_found', 'left') or h.outcome = 'unknown' and h.reference is null
-                     and not (v.can_idempotent or (select k.repeats_pages from tekil.provider_kind k where k.kind = v.kind))
-                     and (h.code = 'not_found' or not v.can_inquiry))
-                 and (h.code in ('pending', 'amount_mismatch', 'posting_failed')) is not true
-                 and tekil.lacks_page(h.operation_id) then 'Failed'
-            when h.outcome = 'not_found' and tekil.provider_evidence(h.operation_id) is null
-                 and (v.not_found_final
-                      -- A withdrawal without approval, which no known restore can have sent.
-                      or h.kind = 'withdrawal' and not isfinite(o.created_at)
-                         and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id))
-                 and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent'
-                                    and tekil.of_earlier_account(a.provider_version, a.started_at, v.account_version, v.switched_until))
-                 and (select coalesce(max(a.send_before), o.created_at + v.send_deadline)
-                        from tekil.provider_attempt a where a.operation_id = h.operation_id)
-                     + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < moment then 'Failed'
-            -- Its payment has ended otherwise, so there is nothing left to cancel, and no operator could resolve it.
-            when h.kind = 'cancellation' and h.outcome in ('not_found', 'left')
-                 and (select p.completed_at from tekil.payment p where p.operation_id = o.payment_id) is not null then 'Failed'
-            when h.outcome in ('unknown', 'not_found') then 'Unknown' else h.was end
-              from tekil.provider v where v.provider_id = o.provider_id)), null)::tekil.finish_row
-          from unnest(held) h
-         cross join lateral (select x.provider_id, x.payment_id, x.created_at from tekil.operation x where x.operation_id = h.operation_id limit 1) o
-         cross join lateral (select obstacles ->> h.operation_id::text as obstacle) s);
+    for reported in
+        select h.* from unnest(held) h
+         where (select true from tekil.operation o where o.operation_id = h.operation_id limit 1)
+    loop
+        if obstacles ? reported.operation_id::text then -- it was never sent, and now it must not be
+            reported.becomes := 'Failed';
+            reported.code := obstacles ->> reported.operation_id::text;
+        elsif reported.becomes is null then
+            reported.becomes := tekil.state_from_attempts(reported, moment);
+        end if;
+        decided := decided || reported;
+    end loop;
+    return decided;
 end
 $$;
 grant execute on function tekil.decide_states to tekil_engine;
 
+-- The state of an operation whose outcome is neither a capture nor a decline. It fails only if it cannot have moved
+-- money, and cannot move any later.
+create or replace function tekil.state_from_attempts(reported tekil.finish_row, moment timestamptz) returns text
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    id constant uuid := reported.operation_id;
+    operation record;
+begin
+    select o.payment_id, o.created_at + v.send_deadline <= moment as is_past_deadline,
+           o.id_made_at < pg_postmaster_start_time() as predates_server
+      into operation
+      from tekil.operation o join tekil.provider v on v.provider_id = o.provider_id
+     where o.operation_id = id limit 1;
+
+    if reported.outcome = 'expired' and operation.is_past_deadline then
+        if reported.code = 'inquiry_failed' and operation.predates_server then
+            -- The server may have restarted from a snapshot that lacks an attempt, and the provider could not be asked.
+            return 'Unknown';
+        elsif not exists (select from tekil.provider_attempt a where a.operation_id = id and a.state <> 'not_sent') then
+            return 'Failed';
+        end if;
+    end if;
+
+    return case
+        when reported.kind = 'checkout' and tekil.cannot_get_page(reported) then 'Failed'
+        when reported.outcome = 'not_found' and tekil.is_proven_absent(reported, moment) then 'Failed'
+        -- Its payment has ended otherwise, so there is nothing left to cancel, and no operator could resolve it.
+        when reported.kind = 'cancellation' and reported.outcome in ('not_found', 'left')
+         and (select p.completed_at from tekil.payment p where p.operation_id = operation.payment_id) is not null
+        then 'Failed'
+        when reported.outcome in ('unknown', 'not_found') then 'Unknown'
+        else reported.was end;
+end
+$$;
+grant execute on function tekil.state_from_attempts to tekil_engine;
+
+-- Whether a provider's "not found" proves that the operation was not executed, and never will be.
+create or replace function tekil.is_proven_absent(reported tekil.finish_row, moment timestamptz) returns boolean
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    id constant uuid := reported.operation_id;
+begin
+    return tekil.provider_evidence(id) is null and (
+        select -- The provider's word is final, or no known restore can have sent this unapproved withdrawal.
+               (v.not_found_final or reported.kind = 'withdrawal' and not isfinite(o.created_at) and a.attempts = 0)
+               -- The account that was asked is the one that got the requests.
+               and a.went_to_earlier_account is not true
+               -- No request can still be on its way.
+               and coalesce(a.last_deadline, o.created_at + v.send_deadline)
+                   + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < moment
+          from (select x.provider_id, x.created_at from tekil.operation x where x.operation_id = id limit 1) o
+          join tekil.provider v on v.provider_id = o.provider_id
+         cross join lateral (
+               select count(*) as attempts, max(x.send_before) as last_deadline,
+                      bool_or(x.state <> 'not_sent' and tekil.of_earlier_account(
+                          x.provider_version, x.started_at, v.account_version, v.switched_until))
+                          as went_to_earlier_account
+                 from tekil.provider_attempt x where x.operation_id = id) a);
+end
+$$;
+grant execute on function tekil.is_proven_absent to tekil_engine;
+
+-- Whether a checkout lacks its page, and Tekil has no way or no time left to get it. Nobody has received that page's
+-- address, so nobody can pay it.
+create or replace function tekil.cannot_get_page(reported tekil.finish_row) returns boolean
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+begin
+    if reported.code in ('pending', 'amount_mismatch', 'posting_failed') then -- the provider has something
+        return false;
+    end if;
+    return (reported.outcome in ('not_found', 'left')
+            or reported.outcome = 'unknown' and reported.reference is null and (
+               select not (v.can_idempotent or k.repeats_pages) and (reported.code = 'not_found' or not v.can_inquiry)
+                 from tekil.payment_step s
+                 join tekil.provider v on v.provider_id = s.provider_id
+                 join tekil.provider_kind k on k.kind = v.kind
+                where s.operation_id = reported.operation_id))
+       and tekil.lacks_page(reported.operation_id);
+end
+$$;
+grant execute on function tekil.cannot_get_page to tekil_engine;
+
 -- Stores an event for each outcome that is not derived from its attempt; settlement records its own.
--- An Unknown operation's lease is released, and it is due again after a pause that grows with each try.
+-- An Unknown operation's lease is released. It is due again after a second, and then after a pause that doubles up to
+-- ten minutes. One that no engine can advance is due in a day.
 create or replace function tekil.record_unusual_outcomes(unusual tekil.finish_row[], instance uuid, moment timestamptz)
     returns void
     language plpgsql
@@ -179,20 +280,24 @@ begin
     with events as (
         insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
         select d.merchant_id, d.idempotency_key, d.operation_id,
-               case when d.asked then 'inquiry' when d.outcome in ('not_sent', 'expired') then 'not_sent'
-                    when d.http_status is null then 'no_answer' else 'answer' end, instance,
-               jsonb_strip_nulls(jsonb_build_object('attempt', d.attempt, 'proof', d.outcome, 'httpStatus', d.http_status,
-                   'code', d.code, 'providerReference', d.reference)), moment
-          from unnest(unusual) d where d.outcome <> 'left' and (d.outcome, d.code) is distinct from ('captured', 'settlement'))
+               case when d.asked then 'inquiry'
+                    when d.outcome in ('not_sent', 'expired') then 'not_sent'
+                    when d.http_status is null then 'no_answer'
+                    else 'answer' end,
+               instance, tekil.reported_facts(d), moment
+          from unnest(unusual) d
+         where d.outcome <> 'left' and (d.outcome, d.code) is distinct from ('captured', 'settlement'))
     update tekil.idempotency_record r
        set status = 'Unknown', lease_holder = null, lease_epoch = r.lease_epoch + 1,
+           recovery_tries = case when r.status = 'Unknown' then r.recovery_tries + 1 else 0 end,
            (buyer, locked_until) = (
-               select case when v.can_idempotent or r.kind = 'checkout' then r.buyer end, moment + case
+               select -- The buyer's details are kept only while the request may be sent again.
+                      case when v.can_idempotent or r.kind = 'checkout' then r.buyer end,
+                      moment + case
                           when d.outcome = 'left' or not (v.can_inquiry or v.can_idempotent) then interval '1 day'
                           when r.status = 'Processing' then interval '1 second'
                           else least(interval '1 second' * 2 ^ least(r.recovery_tries, 10), interval '10 minutes') end
-                 from tekil.provider v where v.provider_id = r.provider_id),
-           recovery_tries = case when r.status = 'Unknown' then r.recovery_tries + 1 else 0 end
+                 from tekil.provider v where v.provider_id = r.provider_id)
       from unnest(unusual) d
      where (r.operation_id, r.merchant_id, r.idempotency_key) = (d.operation_id, d.merchant_id, d.idempotency_key)
        and d.becomes = 'Unknown';
@@ -200,28 +305,33 @@ end
 $$;
 grant execute on function tekil.record_unusual_outcomes to tekil_engine;
 
--- An outcome that arrives after its lease was lost posts nothing: it closes its attempt and becomes an event. An Unknown
--- operation that nobody holds is then due for an inquiry. The records are locked.
-create or replace function tekil.keep_late_outcomes(lost tekil.finish_row[], answers text[], instance uuid, moment timestamptz)
-    returns void
+-- An outcome that arrives after its lease was lost posts nothing: it becomes an event, and closes its attempt.
+-- The caller holds the records.
+create or replace function tekil.keep_late_outcomes(lost tekil.finish_row[], answers text[], instance uuid,
+    moment timestamptz) returns void
     language plpgsql
     set search_path = pg_catalog
 as $$
 begin
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
-    select o.merchant_id, o.idempotency_key, l.operation_id, 'lease_lost', instance,
-           jsonb_strip_nulls(jsonb_build_object('attempt', l.attempt, 'proof', l.outcome, 'httpStatus', l.http_status,
-               'code', l.code, 'providerReference', l.reference)), moment
-      from unnest(lost) l cross join lateral (select * from tekil.operation x where x.operation_id = l.operation_id limit 1) o
+    select o.merchant_id, o.idempotency_key, l.operation_id, 'lease_lost', instance, tekil.reported_facts(l), moment
+      from unnest(lost) l
+     cross join lateral (select * from tekil.operation x where x.operation_id = l.operation_id limit 1) o
      -- After the final state, only a contradiction is news. A page that was created may well be declined later.
      where case o.status when 'Completed' then l.outcome in ('declined', 'refused') and o.kind <> 'checkout'
                          when 'Failed' then l.outcome = 'captured'
                          else l.outcome <> 'left' end;
+
+    -- A late rejection may be the last proof that nothing was executed; see tekil.end_reevaluation.
     insert into tekil.reevaluation (operation_id)
-    select a.operation_id from unnest(lost) l join tekil.provider_attempt a on a.operation_id = l.operation_id and a.attempt = l.attempt
-     where l.outcome in ('not_sent', 'refused') and l.http_status is not null and (a.state = 'open' or a.why = 'sender_lost')
-    on conflict do nothing;
+    select a.operation_id
+      from unnest(lost) l join tekil.provider_attempt a on a.operation_id = l.operation_id and a.attempt = l.attempt
+     where l.outcome in ('not_sent', 'refused') and l.http_status is not null
+       and (a.state = 'open' or a.why = 'sender_lost')
+        on conflict do nothing;
     perform tekil.close_attempts(lost, answers, instance, moment);
+
+    -- An Unknown operation that nobody holds is due for an inquiry at once.
     update tekil.idempotency_record r set locked_until = moment
      where r.operation_id = any (array(select l.operation_id from unnest(lost) l))
        and r.status = 'Unknown' and r.lease_holder is null and r.locked_until > moment;
@@ -229,7 +339,33 @@ end
 $$;
 grant execute on function tekil.keep_late_outcomes to tekil_engine;
 
--- An operation's outcome on its way through tekil.finish_operations. `was` and `becomes` are null if its lease is lost.
+-- The outcomes as the engine reported them, whether they count or not.
+create or replace function tekil.as_reported(operation_ids uuid[], attempts int[], outcomes text[], references_ text[],
+    codes text[], http_statuses int[], asked boolean[]) returns tekil.finish_row[]
+    language plpgsql immutable
+    set search_path = pg_catalog
+as $$
+begin
+    return array(
+        select tekil.finish_row(
+                   arrival => i.arrival, operation_id => i.id, attempt => i.attempt, outcome => i.outcome,
+                   reference => i.reference, code => i.code, http_status => i.http_status, asked => i.asked,
+                   is_overtaken => true)
+          from unnest(operation_ids, attempts, outcomes, references_, codes, http_statuses, asked)
+               with ordinality as i (id, attempt, outcome, reference, code, http_status, asked, arrival));
+end
+$$;
+grant execute on function tekil.as_reported to tekil_engine;
+
+-- An outcome as the facts of an event in its key's history.
+create or replace function tekil.reported_facts(reported tekil.finish_row) returns jsonb
+    language sql stable
+return jsonb_strip_nulls(jsonb_build_object(
+    'attempt', (reported).attempt, 'proof', (reported).outcome, 'httpStatus', (reported).http_status,
+    'code', (reported).code, 'providerReference', (reported).reference));
+grant execute on function tekil.reported_facts to tekil_engine;
+
+-- An outcome on its way through tekil.finish_operations. `was` and `becomes` are null if it does not count.
 -- It is carried from statement to statement, because looking rows up in an array again is quadratic.
 create type tekil.finish_row as (
     arrival bigint, operation_id uuid, kind text, merchant_id bigint, idempotency_key text, amount_minor bigint,

@@ -33,16 +33,19 @@ $$;
 grant execute on function tekil.accept_payments to tekil_engine;
 
 -- tekil.make_transfers as engines of schema 82 call it.
-create or replace function tekil.make_transfer(merchant bigint, key text, id uuid, version smallint, hash bytea, reference text, source bigint,
-    target bigint, amount_minor bigint, currency text, description text, metadata text, instance uuid,
-    out outcome text, out first_id uuid, out response_status smallint, out body text)
+create or replace function tekil.make_transfer(merchant bigint, key text, id uuid, version smallint, hash bytea,
+    reference text, source bigint, target bigint, amount_minor bigint, currency text, description text, metadata text,
+    instance uuid, out outcome text, out first_id uuid, out response_status smallint, out body text)
     language plpgsql
     set search_path = pg_catalog
 as $$
 begin
     select t.outcome, t.first_id, t.response_status, t.body into outcome, first_id, response_status, body
-      from tekil.make_transfers(array[row (merchant, key, id, 'transfer', null, version, hash, source, null, null, null, reference, false,
-          amount_minor, currency, description, null, null, target, null, null, metadata)::tekil.claim_row], instance) t;
+      from tekil.make_transfers(array[tekil.claim_row(
+               merchant_id => merchant, idempotency_key => key, operation_id => id, kind => 'transfer',
+               hash_version => version, request_hash => hash, account_id => source, credit_account_id => target,
+               invoice_id => reference, invoice_is_number => false, amount_minor => amount_minor, currency => currency,
+               description => description, metadata => metadata)], instance) t;
 end
 $$;
 grant execute on function tekil.make_transfer to tekil_engine;

@@ -161,7 +161,7 @@ private Q_SLOTS:
         QVERIFY2(migrated.ok(), migrated.ok() ? "" : migrated.error().detail.c_str());
         auto engine = db::Connection::open(database.dsn("tekil_engine"));
         const auto taken = engine->run(
-            sql::recovery::takeOver, db::Params().add(Uuid::next()).add("30 s").add(10).add("{}").add("{}").add("{}"));
+            sql::leases::takeOver, db::Params().add(Uuid::next()).add("30 s").add(10).add("{}").add("{}").add("{}"));
         QVERIFY(taken.ok());
         std::set<std::string> found;
         for (int row = 0; row < taken->count(); ++row) {

@@ -54,7 +54,7 @@ private:
     {
         db::Params params;
         params.add(Uuid::next()).add("30 s").add(100).add(mine).add(providers).add(places);
-        return must(connection.run(sql::recovery::takeOver, params));
+        return must(connection.run(sql::leases::takeOver, params));
     }
     void expire()
     {
@@ -100,7 +100,7 @@ void TakeoverTest::aRenewalSkipsALockedRecordAndKeepsItsLease()
     must(other.exec("begin; select from tekil.idempotency_record where invoice_id = '1' for no key update"));
     db::Params params;
     params.add(std::vector{locked.id, free.id}).add(Numbers{1, 1}).add("1 hour");
-    const db::Rows rows = must(m_books->engine.run(sql::operations::renewLeases, params));
+    const db::Rows rows = must(m_books->engine.run(sql::leases::renew, params));
     QCOMPARE(rows.count(), 2);
     for (int row = 0; row < 2; ++row)
         QCOMPARE(rows.boolean(row, 1), rows.uuid(row, 0) == free.id);

@@ -46,10 +46,10 @@ private:
     }
     std::int64_t release(Uuid id, std::int64_t epoch = 1)
     {
-        return must(m_books->engine.run(sql::operations::releaseLeases, db::Params()
-                                                                            .add(std::vector<Uuid>{id})
-                                                                            .add(std::vector<std::int64_t>{epoch})
-                                                                            .add(m_books->instance)))
+        return must(m_books->engine.run(sql::leases::release, db::Params()
+                                                                  .add(std::vector<Uuid>{id})
+                                                                  .add(std::vector<std::int64_t>{epoch})
+                                                                  .add(m_books->instance)))
             .int64(0, 0);
     }
     int failedDue()

@@ -60,7 +60,7 @@ private Q_SLOTS:
         books.sql("update tekil.idempotency_record set locked_until = now() where status = 'Unknown'");
         const std::vector<std::int64_t> none;
         const db::Rows taken = must(books.engine.run(
-            sql::recovery::takeOver,
+            sql::leases::takeOver,
             db::Params().add(books.instance).add("30 s").add(9).add(std::vector<Uuid>()).add(none).add(none)));
         QVERIFY2(taken.boolean(0, 16), "it may not be sent again");
         inquire(books, reported.id, "captured", "");

@@ -80,28 +80,17 @@ end
 $$;
 grant execute on function tekil.write_steps to tekil_engine;
 
--- Starts and schedules a capture or a cancellation that has no claim. Returns null, no_payment, or a refusal of tekil.step_refusal.
+-- Starts an operator's capture or cancellation, or the cancellation of an expired hold. Returns null, or a refusal of
+-- tekil.accept_unclaimed.
 create or replace function tekil.start_step(id uuid, payment_id uuid, kind text, amount_minor bigint, requested_by text,
     merchant_key text, instance uuid) returns text
     language plpgsql
     set search_path = pg_catalog
 as $$
-declare
-    paid tekil.payment;
-    refusal text;
-    moment timestamptz;
 begin
-    select * into paid from tekil.payment p where p.operation_id = payment_id for no key update;
-    refusal := case when found then tekil.step_refusal(paid, kind, amount_minor) else 'no_payment' end;
-    if refusal is not null then
-        return refusal;
-    end if;
-    moment := clock_timestamp();
-    perform tekil.record_changes(array(select tekil.write_steps(array[row (id, kind, payment_id, merchant_key, requested_by, null, amount_minor,
-        null, null, null, null, null)::tekil.request_row], moment)), instance, moment);
-    perform tekil.schedule_operation(id, paid.account_id, null) where merchant_key is null;
-    perform tekil.count_transitions('stage', '{}', array[payment_id], coalesce(instance, '00000000-0000-0000-0000-000000000000'), moment);
-    return null;
+    return tekil.accept_unclaimed(instance => instance, request => tekil.request_row(
+        operation_id => id, kind => kind, payment_id => payment_id, merchant_key => merchant_key,
+        requested_by => requested_by, amount_minor => amount_minor));
 end
 $$;
 grant execute on function tekil.start_step to tekil_engine;
@@ -174,17 +163,20 @@ $$;
 grant execute on function tekil.end_steps to tekil_engine;
 
 -- A step's state as an event of its payment's key, for tekil.record_changes.
-create or replace function tekil.step_change(s tekil.payment_step, payment_key text, facts jsonb) returns tekil.change_row
+create or replace function tekil.step_change(s tekil.payment_step, payment_key text, facts jsonb)
+    returns tekil.change_row
     language sql stable
-return row ('Payment', s.operation_id, s.payment_id, null, null, null, null, null, null, null, null, s.merchant_id, payment_key, null, jsonb_strip_nulls(
-    jsonb_build_object('stepId', s.operation_id, 'step', s.kind, 'status', s.status, 'amountMinor', s.amount_minor) || facts))::tekil.change_row;
+return tekil.change_row(
+    subject => 'Payment', id => s.operation_id, owner_id => s.payment_id, merchant_id => s.merchant_id,
+    owner_key => payment_key,
+    facts => jsonb_strip_nulls(jsonb_build_object('stepId', s.operation_id, 'step', s.kind, 'status', s.status,
+                                                  'amountMinor', s.amount_minor) || facts));
 grant execute on function tekil.step_change to tekil_engine;
 
--- The row update of staged payments, which the caller holds. The merchant sees a final status, else the state of the open step, else
--- Unknown while there is a doubt, else what the provider has confirmed.
--- While a partial capture is open, the payment already has its amount, so that a settlement line can match. An earlier reference becomes
--- a late alias, so that a line that came before the new one was known is matched again.
-create or replace function tekil.move_stages(moves tekil.stage_move[], moment timestamptz) returns setof tekil.change_row
+-- The row update of two-step payments, which the caller holds. The merchant sees a final status, else the state of the
+-- open step, else Unknown while there is a doubt, else what the provider has confirmed.
+create or replace function tekil.move_stages(moves tekil.stage_move[], moment timestamptz)
+    returns setof tekil.change_row
     language plpgsql
     set search_path = pg_catalog
 as $$
@@ -193,37 +185,61 @@ declare
 begin
     perform tekil.confirm_stages(moves, moment);
     with planned as materialized (
-        select m.*, p.stage as was, k.becomes, p.provider_id, p.provider_reference, k.becomes in ('Completed', 'Failed', 'Canceled') as ends,
-               case k.becomes when 'Unknown' then coalesce(o.unknown_reason, s.doubt) else p.unknown_reason end as reason,
-               nullif(case when m.reaches = 'Completed' then m.charged_minor when o.kind = 'capture' then o.amount_minor end, p.amount_minor) as captured,
+        select m.*, p.stage as was, k.becomes, p.provider_id, p.provider_reference,
+               k.becomes in ('Completed', 'Failed', 'Canceled') as ends,
+               case k.becomes when 'Unknown' then coalesce(o.unknown_reason, s.doubt) else p.unknown_reason end
+                   as reason,
+               -- While a partial capture is open, the payment has its amount, so that a settlement line can match.
+               nullif(case when m.reaches = 'Completed' then m.charged_minor
+                           when o.kind = 'capture' then o.amount_minor end, p.amount_minor) as captured,
                -- A refused capture leaves the payment as it was, which is news only after Unknown.
-               k.becomes not in (p.stage, 'Processing', 'AwaitingCustomer') and ((p.stage, k.becomes) <> ('Processing', 'Authorized')
-                   or (select true from tekil.payment_state_change c where c.operation_id = m.payment_id and c.to_status = 'Authorized' limit 1) is null) as has_message
-          from unnest(moves) m join tekil.payment p on p.operation_id = m.payment_id join tekil.staged_payment s on s.payment_id = m.payment_id
-          left join lateral (select * from tekil.payment_step x where x.payment_id = m.payment_id and x.completed_at is null offset 0) o on true
-          cross join lateral (select case when m.reaches in ('Completed', 'Failed', 'Canceled') then m.reaches
-              else coalesce(o.status, case when s.doubt is null then s.reached else 'Unknown' end) end as becomes) k
+               k.becomes not in (p.stage, 'Processing', 'AwaitingCustomer')
+                   and ((p.stage, k.becomes) <> ('Processing', 'Authorized')
+                        or (select true from tekil.payment_state_change c
+                             where c.operation_id = m.payment_id and c.to_status = 'Authorized' limit 1) is null)
+                   as has_message
+          from unnest(moves) m
+          join tekil.payment p on p.operation_id = m.payment_id
+          join tekil.staged_payment s on s.payment_id = m.payment_id
+          left join lateral (select * from tekil.payment_step x
+                              where x.payment_id = m.payment_id and x.completed_at is null offset 0) o on true
+         cross join lateral (
+               select case when m.reaches in ('Completed', 'Failed', 'Canceled') then m.reaches
+                           else coalesce(o.status, case when s.doubt is null then s.reached else 'Unknown' end)
+                      end as becomes) k
          where p.completed_at is null),
+    -- An earlier reference becomes a late alias, so that a line that came before the new one is matched again.
     aliases as (
         insert into tekil.charge_alias (provider_id, alias, reference, operation_id, is_late)
-        select m.provider_id, m.provider_reference, m.reference, m.payment_id, true from planned m where m.reference <> m.provider_reference
-        on conflict do nothing),
+        select m.provider_id, m.provider_reference, m.reference, m.payment_id, true
+          from planned m where m.reference <> m.provider_reference
+            on conflict do nothing),
     changed as (
         update tekil.payment p
-           set stage = m.becomes, status = case when m.ends then replace(m.becomes, 'Canceled', 'Failed') else p.status end,
-               completed_at = case when m.ends then moment end, decline_code = m.decline_code, failure_code = m.failure_code,
-               unknown_reason = m.reason, provider_reference = coalesce(m.reference, p.provider_reference), captured_minor = m.captured,
-               charged_back_minor = least(p.charged_back_minor, m.captured), message_sequence = p.message_sequence + m.has_message::int,
-               version = p.version + (m.becomes <> m.was)::int, updated_at = case m.becomes when m.was then p.updated_at else moment end
+           set stage = m.becomes,
+               status = case when m.ends then replace(m.becomes, 'Canceled', 'Failed') else p.status end,
+               completed_at = case when m.ends then moment end,
+               decline_code = m.decline_code, failure_code = m.failure_code, unknown_reason = m.reason,
+               provider_reference = coalesce(m.reference, p.provider_reference),
+               captured_minor = m.captured, charged_back_minor = least(p.charged_back_minor, m.captured),
+               message_sequence = p.message_sequence + m.has_message::int,
+               version = p.version + (m.becomes <> m.was)::int,
+               updated_at = case m.becomes when m.was then p.updated_at else moment end
           from planned m
-         where p.operation_id = m.payment_id and (m.becomes, m.reason, m.captured, coalesce(m.reference, p.provider_reference))
+         where p.operation_id = m.payment_id
+           and (m.becomes, m.reason, m.captured, coalesce(m.reference, p.provider_reference))
                is distinct from (p.stage, p.unknown_reason, p.captured_minor, p.provider_reference)
-        returning row ('Payment', p.operation_id, p.operation_id, m.was, m.becomes, p.version, m.cause, p.provider_reference,
-            case when m.has_message then p.message_sequence end, m.becomes, null, null, null, null, null)::tekil.change_row as change)
+        returning tekil.change_row(
+            subject => 'Payment', id => p.operation_id, owner_id => p.operation_id, was => m.was, becomes => m.becomes,
+            version => p.version, cause => m.cause, reference => p.provider_reference,
+            sequence => case when m.has_message then p.message_sequence end, message => m.becomes) as change)
     select array_agg(c.change) into changes from changed c;
-    return query -- a new statement, which sees the rows that a message describes; a final one's body is derived
+
+    -- A new statement, which sees the rows that a message describes. A final state's body is derived.
+    return query
     select c.subject, c.id, c.owner_id, c.was, c.becomes, c.version, c.cause, c.reference, c.sequence, c.message,
-           case when c.sequence is not null and c.becomes in ('Authorized', 'Unknown') then (select t.body from tekil.staged_text(c.id, true) t) end,
+           case when c.sequence is not null and c.becomes in ('Authorized', 'Unknown')
+                then (select t.body from tekil.staged_text(c.id, true) t) end as body,
            c.merchant_id, c.owner_key, c.own_key, c.facts
       from unnest(changes) c where c.becomes <> c.was;
 end
@@ -231,10 +247,13 @@ $$;
 grant execute on function tekil.move_stages to tekil_engine;
 
 -- A tekil.stage_move with its most common members.
-create or replace function tekil.move_of(payment_id uuid, cause text, reaches text default null, reference text default null,
-    charged_minor bigint default null, failure_code text default null, doubt text default null) returns tekil.stage_move
+create or replace function tekil.move_of(payment_id uuid, cause text, reaches text default null,
+    reference text default null, charged_minor bigint default null, failure_code text default null,
+    doubt text default null) returns tekil.stage_move
     language sql immutable
-return row (payment_id, cause, reaches, reference, charged_minor, null, failure_code, null, null, null, null, doubt, false)::tekil.stage_move;
+return tekil.stage_move(
+    payment_id => payment_id, cause => cause, reaches => reaches, reference => reference,
+    charged_minor => charged_minor, failure_code => failure_code, doubt => doubt, is_explained => false);
 grant execute on function tekil.move_of to tekil_engine;
 
 -- A change of a staged payment, for tekil.move_stages; a null member changes nothing. `reaches` is what the provider has confirmed, and

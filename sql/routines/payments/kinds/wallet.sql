@@ -24,8 +24,9 @@ begin
     if found then
         return;
     end if;
-    claim := row (merchant, key, id, 'account', null, version, hash, null, null, null, null, null, false, null,
-                                      wanted_currency, null, null, null, null, null, null, null);
+    claim := tekil.claim_row(merchant_id => merchant, idempotency_key => key, operation_id => id, kind => 'account',
+                             hash_version => version, request_hash => hash, invoice_is_number => false,
+                             currency => wanted_currency);
     if not exists (select from tekil.claim_keys(array[claim], instance, '0')) then
         known := tekil.repeat_of(claim);
         outcome := case known.outcome when 'done' then 'opened' else known.outcome end;

@@ -157,29 +157,37 @@ end
 $$;
 grant execute on function tekil.end_withdrawals to tekil_engine;
 
--- What a withdrawal's end posts. If it was paid: debit the account, credit the provider's clearing account.
+-- What a withdrawal's end posts. If it was paid, its account is debited and the provider's clearing account credited.
 create or replace function tekil.withdrawal_effect(w tekil.withdrawal, is_paid boolean) returns tekil.effect_row[]
     language plpgsql stable
     set search_path = pg_catalog
 as $$
 begin
-    return (select array[row (w.withdrawal_id, 'reservation', null, w.account_id, w.amount_minor, w.currency,
-                              case when is_paid then 'Finalized' else 'Released' end)::tekil.effect_row]
-                || case when is_paid then array[
-                       row (w.withdrawal_id, 'entry', 1, w.account_id, -w.amount_minor, w.currency, null)::tekil.effect_row,
-                       row (w.withdrawal_id, 'entry', 2, a.account_id, w.amount_minor, w.currency, null)::tekil.effect_row] else '{}' end
+    return (select array[tekil.effect_row(
+                       operation_id => w.withdrawal_id, part => 'reservation', account_id => w.account_id,
+                       amount_minor => w.amount_minor, currency => w.currency,
+                       reservation_status => case when is_paid then 'Finalized' else 'Released' end)]
+                   || case when is_paid
+                           then tekil.entry_pair(w.withdrawal_id, w.account_id, a.account_id, w.amount_minor,
+                                                 w.currency)
+                           else '{}' end
               from tekil.account a
-             where a.kind = 'system' and a.purpose = 'clearing' and a.currency = w.currency and a.provider_id = w.provider_id);
+             where a.kind = 'system' and a.purpose = 'clearing' and a.currency = w.currency
+               and a.provider_id = w.provider_id);
 end
 $$;
 grant execute on function tekil.withdrawal_effect to tekil_engine;
 
--- A step in a withdrawal's history for tekil.record_changes. If it has a message, the row already has that message's number.
-create or replace function tekil.withdrawal_change(w tekil.withdrawal, was text, message text, facts jsonb) returns tekil.change_row
+-- A step in a withdrawal's history for tekil.record_changes. If it has a message, the row already has its number.
+create or replace function tekil.withdrawal_change(w tekil.withdrawal, was text, message text, facts jsonb)
+    returns tekil.change_row
     language sql stable
-return row ('Withdrawal', w.withdrawal_id, w.withdrawal_id, was, w.status, null, null, null,
-    case when message is not null then w.message_sequence end, message, case when message is not null then tekil.withdrawal_json(w) end,
-    w.merchant_id, w.idempotency_key, null, jsonb_strip_nulls(jsonb_build_object('status', w.status) || facts))::tekil.change_row;
+return tekil.change_row(
+    subject => 'Withdrawal', id => w.withdrawal_id, owner_id => w.withdrawal_id, was => was, becomes => w.status,
+    sequence => case when message is not null then w.message_sequence end, message => message,
+    body => case when message is not null then tekil.withdrawal_json(w) end,
+    merchant_id => w.merchant_id, owner_key => w.idempotency_key,
+    facts => jsonb_strip_nulls(jsonb_build_object('status', w.status) || facts));
 grant execute on function tekil.withdrawal_change to tekil_engine;
 
 -- Adds `facts` to a withdrawal's history, and sends `message`; either may be null. The caller holds the withdrawal's row.

@@ -116,7 +116,7 @@ private Q_SLOTS:
         workers.claim({held, released, expired});
         workers.accept({held, released, expired});
         must(workers.engine.run(
-            sql::operations::releaseLeases,
+            sql::leases::release,
             db::Params().add(std::vector{released.id}).add(std::vector<std::int64_t>{1}).add(workers.instance)));
         workers.sql("update tekil.idempotency_record set locked_until = now() - interval '1 day'" + of(expired.id));
         for (const Uuid id : {workers.complete(), held.id, released.id, expired.id})

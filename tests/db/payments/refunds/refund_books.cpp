@@ -29,7 +29,7 @@ std::string RefundBooks::startWith(db::Connection& connection, Uuid refund, Uuid
 
 db::Rows RefundBooks::takeDue()
 {
-    return must(engine.run(sql::recovery::takeOver,
+    return must(engine.run(sql::leases::takeOver,
                            db::Params().add(instance).add("30 s").add(100).add("{}").add("{}").add("{}")));
 }
 
