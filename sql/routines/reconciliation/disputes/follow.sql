@@ -1,8 +1,15 @@
 -- A payment's disputes are derived from its evidence, and the ledger gets the difference.
+--
+-- The records in tekil.dispute only mirror what evidence.sql derives. Whenever a report or a line is added or removed,
+-- they are derived again and compared with what is posted. So this can run any number of times, and a voided file
+-- reverses its chargebacks without code of its own.
+--
+-- Locks: payments in order, and then their accounts.
 
--- Brings the dispute records, postings, refund limits and cases of these payments in line with the evidence. It posts only
--- differences, so it can run any number of times. It runs as the owner, so an engine cannot choose what is posted.
-create or replace function tekil.follow_disputes(payment_ids uuid[], instance uuid, posted_by text default null) returns void
+-- Brings these payments' dispute records, postings, refund limits and cases in line with the evidence.
+-- It runs as the owner, so that an engine cannot choose what is posted.
+create or replace function tekil.follow_disputes(payment_ids uuid[], instance uuid, posted_by text default null)
+    returns void
     language plpgsql security definer
     set search_path = pg_catalog
     set jit = off
@@ -10,16 +17,25 @@ as $$
 declare
     paid tekil.payment;
 begin
-    for paid in select * from tekil.payment p where p.operation_id = any (payment_ids) order by p.operation_id for no key update loop
-        perform tekil.record_disputes(paid, true);
-        -- The money that a case holds for a dispute pays for it.
+    for paid in
+        select * from tekil.payment p where p.operation_id = any (payment_ids) order by p.operation_id for no key update
+    loop
+        -- 1. Update the records, and notify the merchant.
+        perform tekil.record_disputes(paid, announces => true);
+
+        -- 2. The money that a case holds for a dispute pays for it. A contradiction ends with the win that it doubts.
         perform tekil.release_hold(c.case_id) from tekil.reconciliation_case c
-          where c.operation_id = paid.operation_id and c.state = 'open' and c.kind in ('dispute_contradicted', 'chargeback');
+          where c.operation_id = paid.operation_id and c.state = 'open'
+            and c.kind in ('dispute_contradicted', 'chargeback');
         update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp()
          where c.kind = 'dispute_contradicted' and c.subject = paid.operation_id and c.state = 'open'
            and not exists (select from tekil.contradicted_disputes(c));
+
+        -- 3. Post the difference, and limit the payment's refunds.
         perform tekil.post_disputes(paid, coalesce(posted_by, 'engine ' || instance));
         perform tekil.follow_chargebacks(array[paid.operation_id]);
+
+        -- 4. Operators get a case for whatever cannot be posted without them.
         perform tekil.review_chargeback_cases(paid, instance);
         perform tekil.review_refunds_due(paid.operation_id);
     end loop;
@@ -27,34 +43,23 @@ end
 $$;
 grant execute on function tekil.follow_disputes(uuid[], uuid, text) to tekil_engine;
 
--- Makes a payment's dispute records equal to the evidence. A record keeps its id while its reference or a line stays, and is
--- voided when its evidence is gone. The caller holds the payment.
+-- Makes a payment's dispute records equal to the evidence. A record whose evidence is gone is voided.
+-- The caller holds the payment.
 create or replace function tekil.record_disputes(paid tekil.payment, announces boolean) returns void
     language plpgsql
     set search_path = pg_catalog
     set jit = off
 as $$
 declare
-    disputes tekil.dispute[] := array(select d from tekil.reported_disputes(paid) d);
-    kept uuid[] := '{}';
+    disputes tekil.dispute[] := tekil.with_record_ids(paid, array(select d from tekil.reported_disputes(paid) d));
     before tekil.dispute;
     after tekil.dispute;
 begin
-    for pass in 1 .. 3 loop
-        for at in 1 .. cardinality(disputes) loop
-            after := disputes[at];
-            continue when after.dispute_id is not null;
-            select d.dispute_id into after.dispute_id from tekil.dispute d
-             where d.operation_id = paid.operation_id and d.dispute_id <> all (kept)
-               and case pass when 1 then d.reference = after.reference
-                             when 2 then d.line_ids && after.line_ids
-                             else d.reference is null or after.reference is null or d.source = 'operator' end
-             order by d.amount_minor <> after.amount_minor, d.status = 'voided', d.opened_at limit 1;
-            kept := kept || array_remove(array[after.dispute_id], null);
-            disputes[at] := after;
-        end loop;
-    end loop;
-    for after in select * from tekil.dispute d where d.operation_id = paid.operation_id and d.dispute_id <> all (kept) loop
+    for after in
+        select * from tekil.dispute d
+         where d.operation_id = paid.operation_id
+           and not exists (select from unnest(disputes) k where k.dispute_id = d.dispute_id)
+    loop
         after.status := 'voided';
         after.line_ids := '{}';
         after.taken_minor := 0;
@@ -62,20 +67,59 @@ begin
         after.is_waiting := false;
         disputes := disputes || after;
     end loop;
+
     foreach after in array disputes loop
         select * into before from tekil.dispute d where d.dispute_id = after.dispute_id;
         after.dispute_id := coalesce(after.dispute_id, tekil.new_dispute_id(paid, after));
         after.opened_at := coalesce(before.opened_at, after.opened_at);
-        after.closed_at := case after.status when 'open' then null when before.status then before.closed_at else clock_timestamp() end;
+        after.closed_at := case after.status when 'open' then null
+                                             when before.status then before.closed_at
+                                             else clock_timestamp() end;
         continue when after is not distinct from before;
-        insert into tekil.dispute select after.* on conflict (dispute_id) do update
-           set (merchant_id, source, reference, line_ids, status, is_inquiry, is_answered, amount_minor, taken_minor, currency, fee_minor,
-                fee_currency, reason, evidence_due_at, url, is_waiting, closed_at)
-             = (after.merchant_id, after.source, after.reference, after.line_ids, after.status, after.is_inquiry, after.is_answered,
-                after.amount_minor, after.taken_minor, after.currency, after.fee_minor, after.fee_currency, after.reason,
-                after.evidence_due_at, after.url, after.is_waiting, after.closed_at);
-        perform tekil.announce_dispute(before, after) where announces;
+
+        insert into tekil.dispute select after.*
+            on conflict (dispute_id) do update
+           set merchant_id = after.merchant_id, source = after.source, reference = after.reference,
+               line_ids = after.line_ids, status = after.status, is_inquiry = after.is_inquiry,
+               is_answered = after.is_answered, is_waiting = after.is_waiting, closed_at = after.closed_at,
+               amount_minor = after.amount_minor, taken_minor = after.taken_minor, currency = after.currency,
+               fee_minor = after.fee_minor, fee_currency = after.fee_currency,
+               reason = after.reason, evidence_due_at = after.evidence_due_at, url = after.url;
+        if announces then
+            perform tekil.announce_dispute(before, after);
+        end if;
     end loop;
+end
+$$;
+
+-- Gives each derived dispute the id of the record that it continues, because the merchant knows that id. The surest
+-- sign goes first: the same reference, then a shared line, then nothing that tells the two apart.
+create or replace function tekil.with_record_ids(paid tekil.payment, disputes tekil.dispute[]) returns tekil.dispute[]
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    taken uuid[] := '{}';
+    sign text;
+    derived tekil.dispute;
+begin
+    foreach sign in array '{reference,line,no_difference}'::text[] loop
+        for at in 1 .. cardinality(disputes) loop
+            derived := disputes[at];
+            continue when derived.dispute_id is not null;
+            select d.dispute_id into derived.dispute_id from tekil.dispute d
+             where d.operation_id = paid.operation_id and d.dispute_id <> all (taken)
+               and case sign when 'reference' then d.reference = derived.reference
+                             when 'line' then d.line_ids && derived.line_ids
+                             else d.reference is null or derived.reference is null or d.source = 'operator' end
+             order by d.amount_minor <> derived.amount_minor, d.status = 'voided', d.opened_at limit 1;
+            if found then
+                taken := taken || derived.dispute_id;
+                disputes[at] := derived;
+            end if;
+        end loop;
+    end loop;
+    return disputes;
 end
 $$;
 
@@ -89,8 +133,8 @@ create or replace function tekil.new_dispute_id(paid tekil.payment, dispute teki
 as $$
 declare
     identity constant text := case
-        when dispute.currency <> paid.currency or 2 * dispute.amount_minor > coalesce(paid.captured_minor, paid.amount_minor)
-            then 'whole'
+        when dispute.currency <> paid.currency
+          or 2 * dispute.amount_minor > coalesce(paid.captured_minor, paid.amount_minor) then 'whole'
         else coalesce('reference ' || dispute.reference, 'amount ' || dispute.amount_minor) end;
     place int := 0;
     id uuid;
@@ -104,8 +148,8 @@ begin
 end
 $$;
 
--- Writes the merchant's messages for a dispute that was `before` (null: it is new). A dispute that is first seen closed gets
--- dispute.opened too. The caller holds the payment.
+-- Writes the merchant's messages for a dispute that was `before` (null: it is new). A dispute that is first seen closed
+-- gets dispute.opened too. The caller holds the payment.
 create or replace function tekil.announce_dispute(before tekil.dispute, after tekil.dispute) returns void
     language plpgsql
     set search_path = pg_catalog
@@ -118,20 +162,31 @@ declare
     restored_at constant timestamptz := (select s.restored_at from tekil.server_state s);
     lowest constant int := 1000 + tekil.database_age(restored_at);
     shown tekil.dispute := after;
+    kinds text[] := '{}';
     kind text;
 begin
     if after.merchant_id is null then
         shown.status := 'voided';
     end if;
-    foreach kind in array array_remove(array[
-        case when shown.status <> was and (was = 'voided' or shown.status = 'open') then 'DisputeOpened' end,
-        case when shown.status not in (was, 'open') then 'Dispute' || initcap(shown.status) end,
-        case when shown.status = was and was <> 'voided' and ((after.is_inquiry, after.taken_minor) <> (before.is_inquiry, before.taken_minor)
-                  or was = 'open' and after.evidence_due_at is distinct from before.evidence_due_at) then 'DisputeUpdated' end], null)
-    loop
-        with numbered as (update tekil.payment p
-                             set message_sequence = greatest(p.message_sequence + 1, case when p.created_at < restored_at then lowest end)
-                           where p.operation_id = after.operation_id returning p.message_sequence)
+    if shown.status <> was and (was = 'voided' or shown.status = 'open') then
+        kinds := array['DisputeOpened'];
+    end if;
+    if shown.status not in (was, 'open') then
+        kinds := kinds || ('Dispute' || initcap(shown.status));
+    end if;
+    if shown.status = was and was <> 'voided'
+       and ((after.is_inquiry, after.taken_minor) <> (before.is_inquiry, before.taken_minor)
+            or was = 'open' and after.evidence_due_at is distinct from before.evidence_due_at) then
+        kinds := array['DisputeUpdated'];
+    end if;
+
+    foreach kind in array kinds loop
+        with numbered as (
+            update tekil.payment p
+               set message_sequence = greatest(p.message_sequence + 1,
+                                               case when p.created_at < restored_at then lowest end)
+             where p.operation_id = after.operation_id
+            returning p.message_sequence)
         insert into tekil.outbox_message (operation_id, sequence, kind, body, next_at, created_at)
         select after.operation_id, n.message_sequence, kind, tekil.dispute_json(shown), moment, moment from numbered n;
     end loop;
@@ -144,7 +199,8 @@ create or replace function tekil.dispute_json(d tekil.dispute) returns text
     set search_path = pg_catalog
 as $$
     select '{"disputeId":"' || d.dispute_id || '","operationId":"' || d.operation_id
-        || '","invoiceId":' || (select to_json(p.invoice_id)::text from tekil.payment p where p.operation_id = d.operation_id)
+        || '","invoiceId":'
+        || (select to_json(p.invoice_id)::text from tekil.payment p where p.operation_id = d.operation_id)
         || ',"status":"' || initcap(d.status) || '","isInquiry":' || d.is_inquiry
         || ',"amount":"' || tekil.amount_text(d.amount_minor, c.exponent)
         || '","withdrawnAmount":"' || tekil.amount_text(d.taken_minor, c.exponent) || '","currency":"' || d.currency
@@ -158,7 +214,7 @@ as $$
 $$;
 grant execute on function tekil.dispute_json(tekil.dispute) to tekil_engine;
 
--- Counts what chargebacks have taken of these payments, so that no refund pays it back once more. The caller has locked the payments.
+-- Counts what chargebacks have taken of these payments, so that no refund pays it back again. The caller holds them.
 create or replace function tekil.follow_chargebacks(payment_ids uuid[]) returns void
     language plpgsql
     set search_path = pg_catalog
@@ -172,24 +228,27 @@ end
 $$;
 grant execute on function tekil.follow_chargebacks(uuid[]) to tekil_engine;
 
--- The part of a payment that disputes keep from being refunded, up to what refunds leave. An open dispute counts even before its
--- money is withdrawn, and an inquiry does not. A dispute in another currency counts as the whole payment.
+-- The part of a payment that disputes keep from being refunded, up to what refunds leave.
 create or replace function tekil.charged_back(paid tekil.payment) returns bigint
     language sql stable
     set search_path = pg_catalog
 as $$
-    select greatest(0, least(coalesce(sum(case d.currency when (paid).currency then h.minor else sign(h.minor::numeric) * m.money end), 0),
-                             m.money - (paid).refund_held_minor - (paid).refunded_minor))::bigint
-      from (select coalesce((paid).captured_minor, (paid).amount_minor) as money) m
+    select greatest(0, least(
+               -- A dispute in another currency counts as the whole payment.
+               coalesce(sum(case d.currency when (paid).currency then held.minor
+                                            else sign(held.minor::numeric) * charged.minor end), 0),
+               charged.minor - (paid).refund_held_minor - (paid).refunded_minor))::bigint
+      from (select coalesce((paid).captured_minor, (paid).amount_minor) as minor) charged
       left join tekil.dispute d on d.operation_id = (paid).operation_id and d.merchant_id is not null
-     cross join lateral (select case when d.taken_minor = 0 and d.status = 'open' and not d.is_inquiry then d.amount_minor
-                                     else d.taken_minor end as minor) h
-     group by m.money
+     -- An open dispute counts even before its money is withdrawn. An inquiry does not.
+     cross join lateral (select case when d.taken_minor = 0 and d.status = 'open' and not d.is_inquiry
+                                     then d.amount_minor else d.taken_minor end as minor) held
+     group by charged.minor
 $$;
 grant execute on function tekil.charged_back(tekil.payment) to tekil_engine;
 
--- Dispute records equal their evidence, what they took is posted once, and refunds are limited by it. A payment with pending
--- settlement lines is not judged yet. A row names a problem.
+-- Dispute records equal their evidence, what they took is posted once, and refunds are limited by it. A payment with
+-- pending settlement lines is not judged yet. A row names a problem.
 create or replace function tekil.verify_disputes() returns table (subject text, problem text)
     language sql stable rows 1
     set search_path = pg_catalog
@@ -201,20 +260,24 @@ as $$
                                   union select r.operation_id from tekil.dispute_report r
                                   union select l.payment_id from tekil.settlement_line l where l.kind = 'chargeback'
                                   union select x.operation_id from tekil.payment x where x.charged_back_minor <> 0)
-           and not exists (select from tekil.settlement_consequence c where c.payment_id = p.operation_id and c.state = 'pending')
+           and not exists (select from tekil.settlement_consequence c
+                            where c.payment_id = p.operation_id and c.state = 'pending')
            and not exists (select from tekil.dispute d where d.operation_id = p.operation_id and d.is_waiting))
     select 'payment ' || (x.paid).operation_id, w.problem
       from disputed x
      cross join lateral (
            select 'has dispute records that differ from its reports and lines'
-            where array(select (d.status, d.taken_minor, d.currency, d.fee_minor)::text from tekil.reported_disputes(x.paid) d order by 1)
+            where array(select (d.status, d.taken_minor, d.currency, d.fee_minor)::text
+                          from tekil.reported_disputes(x.paid) d order by 1)
                <> array(select (d.status, d.taken_minor, d.currency, d.fee_minor)::text from tekil.dispute d
                          where d.operation_id = (x.paid).operation_id and d.status <> 'voided' order by 1)
            union all
-           select 'lacks postings of ' || d.amount_minor || ' and a fee of ' || d.fee_minor || ' for dispute ' || d.dispute_id
+           select 'lacks postings of ' || d.amount_minor || ' and a fee of ' || d.fee_minor
+                  || ' for dispute ' || d.dispute_id
              from tekil.dispute_differences(x.paid) d where d.amount_minor <> 0 or d.fee_minor <> 0
            union all
-           select 'has ' || (x.paid).charged_back_minor || ' charged back, but its disputes sum to ' || tekil.charged_back(x.paid)
+           select 'has ' || (x.paid).charged_back_minor || ' charged back, but its disputes sum to '
+                  || tekil.charged_back(x.paid)
             where (x.paid).charged_back_minor <> tekil.charged_back(x.paid)) w (problem)
 $$;
 grant execute on function tekil.verify_disputes() to tekil_engine;
