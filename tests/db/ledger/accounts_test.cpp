@@ -163,6 +163,7 @@ void AccountsTest::transfersThatCrossNeverDeadlock()
         QCOMPARE(codeOf(ledger::setPostingMode(books.owner, Uuid::next(), account, as,
                                                as == PostingMode::Sharded ? std::optional(4) : std::nullopt, "desk")),
                  std::string());
+    constexpr int kLarge = 1'990; // an account covers all its transfers, even if the other direction starts late
     std::vector<std::future<std::string>> running;
     for (int worker = 0; worker < 20; ++worker)
         running.push_back(inThread([&books, other, worker] {
@@ -171,7 +172,7 @@ void AccountsTest::transfersThatCrossNeverDeadlock()
             for (int i = 0; i < 10; ++i) {
                 const bool forth = worker % 2 == 0;
                 refused += codeOf(ledger::moveMoney(own, Uuid::next(), forth ? books.account : other,
-                                                    forth ? other : books.account, i % 2 == 0 ? 1 : 3'000, "desk"));
+                                                    forth ? other : books.account, i % 2 == 0 ? 1 : kLarge, "desk"));
             }
             return refused;
         }));
