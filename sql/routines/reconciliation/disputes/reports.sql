@@ -30,7 +30,7 @@ begin
 
     -- 1. Find and lock its payment, and read it.
     body := replace(event.body, '\u0000', '')::jsonb;
-    named := tekil.disputed_payment(event.provider_id, body, tekil.disputed_charges(event.body));
+    named := tekil.payment_of_dispute(event.provider_id, body, tekil.disputed_charges(event.body));
     select * into paid from tekil.payment p
      where p.provider_id = event.provider_id and p.operation_id = named for no key update;
     report := tekil.read_dispute_report(paid, body);
@@ -61,7 +61,7 @@ $$;
 grant execute on function tekil.apply_dispute_event(bigint, uuid) to tekil_engine;
 
 -- The payment that a dispute event is about: by Tekil's own id, else by the provider's ids of its charge.
-create or replace function tekil.disputed_payment(provider bigint, body jsonb, charges text[]) returns uuid
+create or replace function tekil.payment_of_dispute(provider bigint, body jsonb, charges text[]) returns uuid
     language plpgsql stable
     set search_path = pg_catalog
 as $$
