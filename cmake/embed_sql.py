@@ -5,6 +5,7 @@ import re
 import sys
 from pathlib import Path
 
+import setup_fields
 import sql_routines
 
 CPP_KEYWORDS = {"default", "delete", "new", "operator", "register", "switch", "union", "export"}
@@ -117,6 +118,8 @@ def main() -> None:
     header = "sql_%s.h" % kind
     if kind == "schema":
         write(os.path.join(folder, header), schema(root))
+    elif kind == "setup":
+        write(os.path.join(folder, header), setup_fields.header(Path(root)))
     else:
         names, texts = statements(root, kind, header)
         write(os.path.join(folder, header), names)

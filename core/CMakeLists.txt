@@ -5,6 +5,7 @@ tekil_precompile(pch_core_pic HEADERS cmake/logging_pch.h LIBRARIES spdlog::spdl
 set(TEKIL_PRECOMPILED pch_core)
 
 tekil_room(tekil_base core/base OpenSSL::Crypto Boost::json)
+tekil_embed_sql(tekil_base setup)
 target_link_libraries(tekil_base PRIVATE PkgConfig::SODIUM spdlog::spdlog)
 tekil_room(tekil_db core/db tekil_base PostgreSQL::PostgreSQL spdlog::spdlog)
 tekil_embed_sql(tekil_db schema)

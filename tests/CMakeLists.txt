@@ -46,7 +46,7 @@ tekil_fixtures(tekil_test_lab pch_test support/engine_lab support/ledger_oracle 
 target_link_libraries(tekil_test_lab PUBLIC tekil_test_support tekil_base PRIVATE PostgreSQL::PostgreSQL)
 
 # Seeded databases on which tests call the engine's statements.
-tekil_fixtures(tekil_test_books pch_test db/payments/books db/payments/kept_session db/payments/refunds/refund_books db/admin/people/action_desk
+tekil_fixtures(tekil_test_books pch_test db/payments/books db/payments/kept_session db/payments/parties db/payments/refunds/refund_books db/admin/people/action_desk
   db/reconciliation/settlement_books db/reconciliation/bank_account db/books/shop_books db/payments/outgoing/treasury)
 target_link_libraries(tekil_test_books PUBLIC tekil_test_lab tekil_admin)
 tekil_fixtures(tekil_test_office pch_test system/admin/people/office)

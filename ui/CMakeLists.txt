@@ -12,7 +12,7 @@ tekil_embed_sql(tekil_ui_toolkit console)
 tekil_room(tekil_shell ui/shell tekil_ui_toolkit)
 target_link_libraries(tekil_shell PRIVATE Qt6::Network)
 tekil_room(tekil_ui_records ui/records tekil_shell)
-# One folder for each entry of the rail. None includes another; tests/lint/layers.py checks that.
+# One folder for each group of pages. None includes another; tests/lint/layers.py checks that.
 tekil_room(tekil_ui ui/pages tekil_ui_records)
 target_link_libraries(tekil_ui PRIVATE Qt6::Network)
 tekil_optimize_less(tekil_ui_toolkit tekil_shell tekil_ui_records tekil_ui)

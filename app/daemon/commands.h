@@ -1,7 +1,6 @@
 // The commands of tekild. Each returns the exit code: 0 done, 1 failed with one clear line on stderr.
 #pragma once
 
-#include "app/daemon/provider_access.h"
 #include "app/daemon/target.h"
 #include "core/engine/intervals.h"
 #include "core/payments/outbox/proxy.h"
@@ -74,30 +73,12 @@ int serverCell(const TargetOptions& options, const std::optional<std::string>& n
 int serverRestored(const TargetOptions& target, bool json);
 int serverResume(const TargetOptions& target, const std::string& reason, bool json);
 
-struct WebhookOptions {
-    std::optional<std::string> url;
-    std::string overlap = "24h";
-    bool allowPrivate = false, keepSecret = false, rotate = false, enable = false, off = false;
-};
-
+// Of `admin account`.
 struct AdminOptions {
-    std::string name, currency, owner, kind = "customer", amount, id, url, capability, provider, login, role,
-                                       passwordFile;
-    std::string timeout, keyWindow = "24h", inquiryGrace = "30s";
-    std::optional<std::string> limit;
-    std::optional<std::int64_t> rate;
+    std::string currency, owner, kind = "customer", amount, id;
     std::string mode = "plain";
     std::optional<int> shards;
     std::int64_t account = 0, fromAccount = 0, toAccount = 0;
-    bool notFoundFinal = false;
-    bool allowForeignAccount = false;
-    bool on = false;
-    bool existing = false; // the operator's login
-    std::string profile, cutOff, zone, folder, grace, fee; // of a provider's settlement files
-    WebhookOptions webhook;
-    std::string providerKind = "generic";
-    std::string features, paymentMethods, publicUrl;
-    ProviderAccess access;
 };
 
 int openAccount(const TargetOptions& target, const AdminOptions& options, bool json);
@@ -105,16 +86,6 @@ int creditAccount(const TargetOptions& target, const AdminOptions& options, bool
 int moveMoney(const TargetOptions& target, const AdminOptions& options, bool json);
 int setPostingMode(const TargetOptions& target, const AdminOptions& options, bool json);
 int closeAccount(const TargetOptions& target, const AdminOptions& options, bool json);
-int addProvider(const TargetOptions& target, const AdminOptions& options, bool json);
-int addMerchant(const TargetOptions& target, const AdminOptions& options, bool json);
-int grant(const TargetOptions& target, const AdminOptions& options, bool json);
-int allowRefunds(const TargetOptions& target, const AdminOptions& options, bool json);
-int setWebhook(const TargetOptions& target, const AdminOptions& options, bool json);
-int setSettlement(const TargetOptions& target, const AdminOptions& options, bool json);
-int addOperator(const TargetOptions& target, const AdminOptions& options, bool json);
-int disableOperator(const TargetOptions& target, const AdminOptions& options, bool json);
-int enableOperator(const TargetOptions& target, const AdminOptions& options, bool json);
-int setOperatorRole(const TargetOptions& target, const AdminOptions& options, bool json);
 
 struct SettlementOptions {
     std::string file, profile, provider, sheet;

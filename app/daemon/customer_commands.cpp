@@ -18,7 +18,7 @@ int eraseCustomer(db::Connection& owner, const CustomerOptions& options, bool js
 {
     JsonWriter fields;
     fields.member("change", "erase_customer").member("customerId", options.customer);
-    const auto outcome = outcomeOf(owner, {"change_merchant", options.merchant, fields.take()});
+    const auto outcome = setup::applyOrFail(owner, {"change_merchant", options.merchant, fields.take()}, runBy());
     if (!outcome)
         return fail(outcome.error());
     const JsonValue& erased = outcome->facts;

@@ -4,7 +4,6 @@
 #include "app/daemon/setup_commands.h"
 #include "core/base/conninfo_check.h"
 #include "core/base/json.h"
-#include "core/providers/adapters.h"
 #include "tekil_version.h"
 
 #include <CLI/CLI.hpp>
@@ -271,130 +270,6 @@ void addAccounts(CLI::App& admin, Options& options, Command& chosen)
     choose(close, daemon::closeAccount, options, chosen);
 }
 
-void addWebhook(CLI::App& merchant, Options& options, Command& chosen)
-{
-    WebhookOptions& o = options.admin.webhook;
-    CLI::App* webhook = merchant.add_subcommand("webhook", "Sets a merchant's webhook and shows its new secret, once.");
-    webhook->add_option("--name", options.admin.name, "The merchant")->required();
-    CLI::Option* url = webhook->add_option("--url", o.url, "The endpoint; it receives the events created from now on");
-    webhook->add_flag("--allow-private", o.allowPrivate, "Allows loopback and private addresses")->needs(url);
-    CLI::Option* keep = webhook->add_flag("--keep-secret", o.keepSecret, "Changes only the URL")->needs(url);
-    CLI::Option* rotate = webhook->add_flag("--rotate", o.rotate, "Replaces only the secret")->excludes(keep);
-    webhook->add_option("--overlap", o.overlap, "How long the earlier secret still signs; 0 revokes it now")
-        ->capture_default_str()
-        ->excludes(keep);
-    CLI::Option* enable
-        = webhook->add_flag("--enable", o.enable, "Resumes an endpoint that returned 410")->excludes(url, rotate);
-    webhook->add_flag("--off", o.off, "Removes the webhook and discards its undelivered events")
-        ->excludes(url, rotate, enable);
-    choose(webhook, daemon::setWebhook, options, chosen);
-}
-
-void addParties(CLI::App& admin, Options& options, Command& chosen)
-{
-    AdminOptions& o = options.admin;
-    CLI::App* provider = admin.add_subcommand("provider", "Payment providers.")->require_subcommand(1);
-    CLI::App* addP = provider->add_subcommand("add", "Adds a provider.");
-    addP->add_option("--name", o.name, "A name of a-z, 0-9, _ and -")->required();
-    addP->add_option("--url", o.url,
-                     "The base URL; use https:// in production. Stripe and iyzico default to their live API");
-    std::vector<std::string> kinds;
-    for (const providers::Kind& kind : providers::kinds())
-        kinds.emplace_back(kind.name);
-    addP->add_option("--kind", o.providerKind, "The provider's protocol; internal spends wallets and makes no call")
-        ->check(CLI::IsMember(kinds))
-        ->capture_default_str();
-    addP->add_option("--capability", o.capability,
-                     "Whether a generic provider supports idempotency keys and status inquiries")
-        ->check(CLI::IsMember({"idempotent,inquiry", "inquiry,idempotent", "idempotent", "inquiry", "none"})
-                    .description("idempotent|inquiry|idempotent,inquiry|none"));
-    addP->add_option("--timeout", o.timeout, "How long to wait for a response; 5s, or 30s for Stripe and iyzico");
-    addP->add_option("--key-window", o.keyWindow, "How long the provider keeps an idempotency key")
-        ->capture_default_str();
-    addP->add_option("--inquiry-grace", o.inquiryGrace, "How long a charge may take to appear in status inquiries")
-        ->capture_default_str();
-    addP->add_flag("--not-found-final", o.notFoundFinal,
-                   "\"Not found\" after that time proves that nothing was charged");
-    addP->add_option("--features", o.features, "A generic provider's optional calls: authorize,checkout,withdraw");
-    addP->add_option("--payment-methods", o.paymentMethods,
-                     "Up to 20 methods of a Stripe checkout, such as card,ideal,sepa_debit");
-    addP->add_option("--public-url", o.publicUrl, "Where customers reach this engine after an iyzico checkout");
-    o.access.addOptions(*addP);
-    choose(addP, daemon::addProvider, options, chosen);
-
-    CLI::App* settlement = provider->add_subcommand("settlement",
-                                                    "Sets a provider's settlement profile, cut-off time, watched "
-                                                    "folder and fee. Omitted options are cleared, except --grace.");
-    settlement->add_option("--name", o.name, "The provider")->required();
-    settlement->add_option("--profile", o.profile, "A profile's name, or a TOML file")->required();
-    CLI::Option* cutOff = settlement->add_option(
-        "--cut-off", o.cutOff, "Start of the business day, such as 23:00; a time from noon on starts the next day");
-    CLI::Option* zone = settlement->add_option("--zone", o.zone,
-                                               "The time zone of the cut-off, such as Europe/Istanbul");
-    cutOff->needs(zone);
-    zone->needs(cutOff);
-    settlement
-        ->add_option(
-            "--folder", o.folder,
-            "A folder on the engine's host, one per provider. Its files are imported, then moved to done or refused")
-        ->type_name("DIR");
-    settlement->add_option("--grace", o.grace, "Allowed clock difference and booking delay, such as 1m");
-    settlement->add_option("--fee", o.fee,
-                           "The agreed fee per charge, such as 1.79 (percent) or 2.9+0.30. A different fee opens a "
-                           "case; without this option fees are not checked");
-    choose(settlement, daemon::setSettlement, options, chosen);
-
-    CLI::App* merchant
-        = admin.add_subcommand("merchant", "Merchants, their API keys and their accounts.")->require_subcommand(1);
-    CLI::App* addM = merchant->add_subcommand("add", "Adds a merchant and shows its API key once.");
-    addM->add_option("--name", o.name, "A name of a-z, 0-9, _ and -")->required();
-    addM->add_option("--default-account", o.account,
-                     "The account to debit if a request names none; card payments need none")
-        ->check(checkNumber);
-    addM->add_option("--provider", o.provider, "The provider to use if a request names none")->required();
-    addM->add_option("--limit", o.limit, "The largest payment, in major units");
-    addM->add_option("--rate", o.rate, "The most requests per second")->check(checkNumber);
-    choose(addM, daemon::addMerchant, options, chosen);
-    CLI::App* grant = merchant->add_subcommand("grant", "Lets a merchant debit an account or use a provider.");
-    grant->add_option("--name", o.name, "The merchant")->required();
-    CLI::Option* account = grant->add_option("--account", o.account, "The account's number")->check(checkNumber);
-    grant->add_option("--provider", o.provider, "The provider's name")->excludes(account);
-    for (CLI::App* command : {addM, grant})
-        command->add_flag("--allow-foreign-account", o.allowForeignAccount,
-                          "Accepts another merchant's account or wallet");
-    choose(grant, daemon::grant, options, chosen);
-    CLI::App* refunds = merchant->add_subcommand("refunds", "Allows or forbids refunds through the API.");
-    refunds->add_option("--name", o.name, "The merchant")->required();
-    refunds->add_flag("--on,!--off", o.on, "Allows or forbids them")->required();
-    choose(refunds, daemon::allowRefunds, options, chosen);
-    addWebhook(*merchant, options, chosen);
-
-    CLI::App* people = admin.add_subcommand("operator", "Console operators.")->require_subcommand(1);
-    CLI::App* addO = people->add_subcommand(
-        "add", "Adds an operator. Without a password file, a generated password is shown once.");
-    addO->add_option("--login", o.login, "a-z, 0-9, _ and .")->required();
-    addO->add_option("--role", o.role, "The operator's role")
-        ->required()
-        ->check(CLI::IsMember({"support", "operations", "finance", "auditor", "admin"}));
-    addO->add_option("--password-file", o.passwordFile, "A file whose first line is the password")
-        ->check(CLI::ExistingFile);
-    addO->add_flag("--existing", o.existing, "Uses a login that PostgreSQL already has, with its own password")
-        ->excludes("--password-file");
-    choose(addO, daemon::addOperator, options, chosen);
-    CLI::App* disable = people->add_subcommand("disable", "Removes an operator's access immediately.");
-    disable->add_option("--login", o.login, "The operator's login")->required();
-    choose(disable, daemon::disableOperator, options, chosen);
-    CLI::App* enable = people->add_subcommand("enable", "Restores a disabled operator's access.");
-    enable->add_option("--login", o.login, "The operator's login")->required();
-    choose(enable, daemon::enableOperator, options, chosen);
-    CLI::App* role = people->add_subcommand("role", "Changes an operator's role.");
-    role->add_option("--login", o.login, "The operator's login")->required();
-    role->add_option("--role", o.role, "The new role")
-        ->required()
-        ->check(CLI::IsMember({"support", "operations", "finance", "auditor", "admin"}));
-    choose(role, daemon::setOperatorRole, options, chosen);
-}
-
 std::string globalOptionsHelp(const CLI::App& app)
 {
     const auto isGlobal = [&app](const CLI::Option* option) {
@@ -457,7 +332,6 @@ int main(int argc, char** argv)
                                          "webhooks, notifications and storage, in an existing workspace or database.");
     admin->require_subcommand(1);
     addAccounts(*admin, options, chosen);
-    addParties(*admin, options, chosen);
     addSetupCommands(*admin, {options.target, options.json, chosen});
     addStorageCommand(*admin, {options.target, options.json, chosen});
     addCertifyCommand(*admin, {options.target, options.json, chosen});

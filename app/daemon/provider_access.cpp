@@ -50,6 +50,20 @@ Result<std::string> readCredential(const ProviderAccess& access, std::string_vie
     return valid ? text : valid.error();
 }
 
+constexpr std::array kCredentialFiles{std::pair("apiSecret", &ProviderAccess::secretFile),
+                                      std::pair("clientCertificate", &ProviderAccess::clientCertificate),
+                                      std::pair("ca", &ProviderAccess::ca),
+                                      std::pair("proxyLogin", &ProviderAccess::proxyLoginFile)};
+
+Result<std::string> kindOfProvider(const setup::Change& change, db::Connection& owner)
+{
+    const auto fields = parseJson(change.fields);
+    if (fields && fields->textOf("change") == "add")
+        return std::string(fields->find("providerKind") ? fields->textOf("providerKind") : "generic");
+    const auto provider = providers::findProvider(owner, change.name);
+    return provider ? Result<std::string>(provider->kind) : provider.error();
+}
+
 } // namespace
 
 Result<std::string> readProxyLogin(const std::string& file)
@@ -63,58 +77,44 @@ Result<std::string> readProxyLogin(const std::string& file)
     return login;
 }
 
-void ProviderAccess::addOptions(CLI::App& command)
+void ProviderAccess::addOption(CLI::App& command, const DeclaredField& credential)
 {
-    const auto wholeOrNone = CLI::IsMember({kNone}) | CLI::Range(1, 1'000'000);
-    command.add_option("--secret-file", secretFile,
-                       "A file with the API secret; for iyzico, the API key and the secret key on two lines");
-    CLI::Option* certificate = command.add_option("--client-certificate", clientCertificate,
-                                                  "A PEM file with the TLS client certificate and its chain, or none");
-    command.add_option("--client-key", clientKey, "Its private key, if that is in another file")->needs(certificate);
-    command.add_option("--ca-file", ca, "A PEM file with the CA to trust instead of the system's, or none");
-    command.add_option("--proxy", proxy, "A proxy that supports CONNECT, as http://host:port, or none");
-    command.add_option("--proxy-login-file", proxyLoginFile, "A file with user:password for the proxy, or none");
-    command.add_option("--rate", rate, "The most calls per second from each engine, or none")->check(wholeOrNone);
-    command.add_option("--rate-per-minute", ratePerMinute, "The same per minute")->check(wholeOrNone);
+    for (const auto& [name, file] : kCredentialFiles)
+        if (credential.name == name)
+            command.add_option(credential.option(), this->*file, std::string(credential.help));
+    if (credential.name == "clientCertificate")
+        command.add_option("--client-key", clientKey, "Its private key, if that is in another file")
+            ->needs(credential.option());
 }
 
 bool ProviderAccess::isEmpty() const
 {
-    return (secretFile + clientCertificate + ca + proxy + proxyLoginFile + rate + ratePerMinute).empty();
+    return (secretFile + clientCertificate + ca + proxyLoginFile).empty();
 }
 
 Result<void> ProviderAccess::addTo(setup::Change& change, db::Connection& owner, const TargetOptions& target) const
 {
-    const auto provider = providers::findProvider(owner, change.name);
-    if (!provider)
-        return provider.error();
-    const providers::Adapter* adapter = providers::findAdapter(provider->kind);
+    const auto kind = kindOfProvider(change, owner);
+    if (!kind)
+        return kind.error();
+    const providers::Adapter* adapter = providers::findAdapter(*kind);
     if (!adapter)
-        return Error{ErrorCode::InvalidArgument, "an internal provider has no credentials, proxy or rate limit"};
-    JsonWriter fields, values;
-    for (const auto& [name, text] : {std::pair("rate", &rate), {"ratePerMinute", &ratePerMinute}})
-        if (!text->empty())
-            fields.raw(name, *text == kNone ? "null" : std::to_string(std::stoll(*text)));
-    if (!proxy.empty())
-        fields.raw("proxy", proxy == kNone ? "null" : quoteJson(proxy));
-    for (const auto& [name, option, file] : {std::tuple("apiSecret", "--secret-file", &secretFile),
-                                             {"clientCertificate", "--client-certificate", &clientCertificate},
-                                             {"ca", "--ca-file", &ca},
-                                             {"proxyLogin", "--proxy-login-file", &proxyLoginFile}}) {
-        if (file->empty())
+        return Error{ErrorCode::InvalidArgument, "an internal provider has no credentials"};
+    JsonWriter values;
+    for (const auto& [name, member] : kCredentialFiles) {
+        const std::string& file = this->*member;
+        if (file.empty())
             continue;
-        fields.raw(name, *file == kNone ? "null" : R"("new")");
-        if (*file == kNone)
+        change.addField(name, file == kNone ? "null" : R"("new")");
+        if (file == kNone)
             continue;
-        auto value = readCredential(*this, name, *file, *adapter);
-        if (value && file != &ca)
+        auto value = readCredential(*this, name, file, *adapter);
+        if (value && member != &ProviderAccess::ca)
             value = sealWithRequiredKey(*value, owner, target);
         if (!value)
-            return Error{value.error().code, option + (": " + value.error().detail)};
+            return Error{value.error().code, findDeclaredField(name)->option() + ": " + value.error().detail};
         values.member(name, hex(*value));
     }
-    if (const std::string added = fields.take(); added != "{}")
-        change.fields.replace(change.fields.size() - 1, 1, "," + added.substr(1));
     change.secret = values.take();
     return {};
 }

@@ -1,8 +1,9 @@
-// The options of `admin provider add` and `set` that say how a provider is reached: credentials, proxy and rate limits.
+// The options of `admin provider add` and `set` that name files with a provider's credentials.
 #pragma once
 
 #include "app/daemon/target.h"
 #include "core/admin/setup/changes.h"
+#include "core/base/setup_field.h"
 
 namespace CLI { // NOLINT(readability-identifier-naming): CLI11's namespace
 class App;
@@ -12,12 +13,11 @@ namespace tekil::daemon {
 
 // An empty value is not changed, and "none" removes the setting.
 struct ProviderAccess {
-    std::string secretFile, clientCertificate, clientKey, ca, proxy, proxyLoginFile;
-    std::string rate, ratePerMinute;
+    std::string secretFile, clientCertificate, clientKey, ca, proxyLoginFile;
 
-    void addOptions(CLI::App& command);
+    void addOption(CLI::App& command, const DeclaredField& credential);
     bool isEmpty() const;
-    // Reads, checks and encrypts the files, and adds them and the other options to a change of this provider.
+    // Reads, checks and encrypts the files, and adds them to a change of this provider.
     Result<void> addTo(setup::Change& change, db::Connection& owner, const TargetOptions& target) const;
 };
 

@@ -19,7 +19,7 @@ struct CommandContext {
     std::function<int()>& chosen;
 };
 
-// `admin` must already have its subcommands account, merchant, provider and operator.
+// `admin` must already have its subcommand account.
 void addSetupCommands(CLI::App& admin, const CommandContext& context);
 void addCertifyCommand(CLI::App& admin, const CommandContext& context);
 void addStorageCommand(CLI::App& admin, const CommandContext& context);

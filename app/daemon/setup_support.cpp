@@ -13,34 +13,6 @@ namespace tekil::daemon {
 
 namespace {
 
-// "timeoutMs" is --timeout, "keyWindowMs" is --key-window.
-std::string optionOf(std::string field)
-{
-    if (field == "apiSecret")
-        return "--secret-file";
-    if (field == "grantedProvider")
-        return "--provider";
-    for (const std::string_view prefix : {"channel", "mail"})
-        if (field.starts_with(prefix))
-            return "-" + optionOf(field.substr(prefix.size())).substr(2);
-    if (field.ends_with("Ms") || field.ends_with("Id"))
-        field.resize(field.size() - 2);
-    std::string option = "--";
-    for (const char c : field)
-        option += c >= 'A' && c <= 'Z' ? std::string{'-', static_cast<char>(c - 'A' + 'a')} : std::string{c};
-    return option;
-}
-
-Error refusalOf(const setup::Change& change, const setup::Outcome& outcome)
-{
-    const std::string noun = change.kind.substr(change.kind.find('_') + 1);
-    if (outcome.code == "no_such_object")
-        return {ErrorCode::NotFound, "there is no " + noun + " " + change.name};
-    const bool isAboutObject = outcome.field.empty() || outcome.field == "name";
-    return {ErrorCode::InvalidArgument,
-            (isAboutObject ? noun + " " + change.name : optionOf(outcome.field)) + ": " + outcome.message};
-}
-
 std::string cellOf(const JsonValue* value)
 {
     if (!value || value->isNull())
@@ -111,17 +83,9 @@ std::string arrayOf(const std::vector<std::string>& entries)
 
 } // namespace
 
-Result<setup::Outcome> outcomeOf(db::Connection& owner, const setup::Change& change)
-{
-    auto outcome = setup::apply(owner, change, runBy());
-    if (outcome && outcome->code != "done" && outcome->code != "no_change")
-        return refusalOf(change, *outcome);
-    return outcome;
-}
-
 Result<std::int64_t> applyChange(db::Connection& owner, const setup::Change& change)
 {
-    const auto outcome = outcomeOf(owner, change);
+    const auto outcome = setup::applyOrFail(owner, change, runBy());
     return outcome ? Result<std::int64_t>(outcome->id.value_or(0)) : outcome.error();
 }
 

@@ -9,15 +9,13 @@
 namespace tekil::daemon {
 
 // Applies the change and calls `report` with the object's number, or prints the refusal. Returns the exit code.
-// A change that is already in effect succeeds, with the number 0.
+// A change that is already in effect succeeds.
 // `complete` adds what needs the database, such as encrypted secrets.
 using CompleteChange = std::function<Result<void>(setup::Change&, db::Connection&, const TargetOptions&)>;
 int applyChange(const TargetOptions& target, setup::Change change, const std::function<int(std::int64_t id)>& report,
                 const CompleteChange& complete = {});
 // The same on an open connection. Returns the object's number.
 Result<std::int64_t> applyChange(db::Connection& owner, const setup::Change& change);
-// The same with all that the change reports. A refusal is an error.
-Result<setup::Outcome> outcomeOf(db::Connection& owner, const setup::Change& change);
 
 // The key to encrypt a new secret with; empty if there is none. A running engine's key wins over a workspace's own,
 // which may not be the one in use.

@@ -1,10 +1,9 @@
 #include "app/sandbox/demo_seed.h"
 
-#include "core/admin/setup/merchant_store.h"
+#include "core/admin/setup/changes.h"
 #include "core/admin/setup/operators.h"
 #include "core/base/api_key.h"
 #include "core/base/digest.h"
-#include "core/providers/provider_store.h"
 #include "sql_demo.h"
 #include "sql_queries.h"
 
@@ -88,11 +87,10 @@ Result<void> seedBank(db::Connection& owner, const char* name, const std::string
         return pointed.error();
     if (pointed->count() == 1)
         return {};
-    providers::NewProvider bank{.name = name, .url = url};
-    bank.canIdempotent = canBeAsked;
-    bank.canInquiry = canBeAsked;
-    bank.timeout = 3s;
-    const auto added = providers::addProvider(owner, bank);
+    JsonWriter bank;
+    bank.member("change", "add").member("url", url).number("timeoutMs", 3'000);
+    bank.member("capability", canBeAsked ? "idempotent,inquiry" : "none");
+    const auto added = setup::applyOrFail(owner, {"change_provider", name, bank.take()}, "demo");
     return added ? Result<void>() : added.error();
 }
 
@@ -101,12 +99,12 @@ Result<void> seedMerchants(db::Connection& owner, const std::vector<Secret>& mer
 {
     std::vector<std::string> names;
     for (const Secret& merchant : merchants) {
-        const auto added = payments::addMerchant(owner, {.name = merchant.name,
-                                                         .defaultAccountId = customers.front().accountId,
-                                                         .provider = simulatedBankOf(merchant.name),
-                                                         .limit = std::nullopt,
-                                                         .ratePerSecond = std::nullopt,
-                                                         .apiKey = merchant.secret});
+        JsonWriter fields;
+        fields.member("change", "add").member("provider", simulatedBankOf(merchant.name));
+        fields.number("defaultAccountId", customers.front().accountId);
+        const Sha256 keyHash = sha256(merchant.secret);
+        const auto added = setup::applyOrFail(
+            owner, {"change_merchant", merchant.name, fields.take(), {keyHash.begin(), keyHash.end()}}, "demo");
         if (!added && added.error().code != ErrorCode::AlreadyExists)
             return added.error();
         names.push_back(merchant.name);
@@ -135,7 +133,7 @@ Result<DemoWorld> seedDemo(db::Connection& owner, const std::filesystem::path& d
     if (!merchants)
         return merchants.error();
     for (const Secret& login : *logins) {
-        const auto added = people::addOperator(owner, login.name, login.role, login.secret);
+        const auto added = people::addOperator(owner, login.name, login.role, login.secret, "demo");
         if (!added && added.error().code != ErrorCode::AlreadyExists)
             return added.error();
     }

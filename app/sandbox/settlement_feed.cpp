@@ -1,7 +1,8 @@
 #include "app/sandbox/settlement_feed.h"
 
+#include "core/admin/setup/changes.h"
 #include "core/base/clock.h"
-#include "core/providers/provider_store.h"
+#include "core/reconciliation/import/profile_store.h"
 
 #include <fstream>
 
@@ -43,10 +44,13 @@ Result<SettlementFeed> SettlementFeed::open(db::Connection& owner, const Bank& b
     std::filesystem::create_directories(folder, failed);
     if (failed)
         return Error{ErrorCode::IoFailed, "cannot create " + folder.string() + ": " + failed.message()};
-    providers::SettlementSettings settings;
-    settings.profile = "tekil-bank";
-    settings.folder = folder.string();
-    if (const auto set = providers::setSettlement(owner, provider, settings, "demo"); !set)
+    if (const auto listed = reconciliation::tellShippedProfiles(owner); !listed)
+        return listed.error();
+    JsonWriter fields;
+    fields.member("change", "set").member("profile", "tekil-bank").member("folder", folder.string());
+    const setup::Change change{
+        .kind = "change_provider", .name = provider, .fields = fields.take(), .auditName = "provider.settlement"};
+    if (const auto set = setup::applyOrFail(owner, change, "demo"); !set)
         return set.error();
     return SettlementFeed(bank, folder);
 }

@@ -1,6 +1,6 @@
 #include "app/sandbox/webhook_receiver.h"
 
-#include "core/payments/outbox/webhook_endpoints.h"
+#include "core/admin/setup/webhooks.h"
 
 #include <atomic>
 
@@ -24,7 +24,7 @@ Result<std::unique_ptr<http::Server>> startWebhookReceiver(http::Loop& loop, db:
     auto server = http::Server::start(loop, std::move(options));
     if (!server)
         return server;
-    const auto secret = messages::setWebhook(
+    const auto secret = setup::setWebhook(
         owner, {.merchant = merchant, .url = (*server)->url() + "/webhooks", .allowPrivate = true}, "demo");
     if (!secret)
         return secret.error();

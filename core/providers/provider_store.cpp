@@ -28,45 +28,6 @@ std::vector<int> readIntArray(std::string_view text)
 
 } // namespace
 
-Result<std::int64_t> addProvider(db::Connection& connection, const NewProvider& provider)
-{
-    // Checked here, because the server logs the whole row when a constraint fails.
-    if (const auto valid = http::checkBaseUrl(provider.url); !valid && provider.kind != kInternal.name)
-        return valid.error();
-    db::Params params;
-    params.add(provider.name).add(provider.url).add(provider.canIdempotent).add(provider.canInquiry);
-    params.add(provider.timeout.count()).add(provider.keyWindow.count()).add(provider.inquiryGrace.count());
-    params.add(provider.notFoundFinal).add(provider.kind);
-    const auto rows = connection.run(sql::setup::addProvider, params);
-    if (rows)
-        return rows->int64(0, 0);
-    if (rows.error().sqlState == "23505")
-        return Error{ErrorCode::AlreadyExists, "there is a provider " + provider.name + " already"};
-    if (rows.error().sqlState == "23514")
-        return Error{
-            ErrorCode::InvalidArgument,
-            "a provider has a name of a-z, 0-9, _ and -, an http:// or https:// URL, and a timeout of 100ms to 2m"};
-    return rows.error();
-}
-
-Result<std::int64_t> setSettlement(db::Connection& connection, const std::string& name,
-                                   const SettlementSettings& settings, std::string_view by)
-{
-    db::Params params;
-    params.add(name).add(settings.profile).add(settings.cutOff).add(settings.zone).add(settings.folder);
-    params.add(settings.grace ? std::optional(settings.grace->count()) : std::nullopt).add(by);
-    params.add(settings.feePercent).add(settings.feeFixed);
-    const auto rows = connection.run(sql::setup::setProviderSettlement, params);
-    if (!rows && rows.error().sqlState == "23505")
-        return Error{ErrorCode::AlreadyExists,
-                     "another provider already uses the folder " + settings.folder.value_or("")};
-    if (!rows)
-        return rows.error();
-    if (rows->isNull(0, 0))
-        return Error{ErrorCode::NotFound, "there is no provider " + name};
-    return rows->int64(0, 0);
-}
-
 Result<FoundProvider> findProvider(db::Connection& connection, const std::string& name)
 {
     const auto rows = connection.run(sql::providers::byName, db::Params().add(name), db::Mode::Reads);

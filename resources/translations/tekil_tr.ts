@@ -13195,6 +13195,14 @@
         <source>The merchant has no such event in the last 30 days.</source>
         <translation>İşyerinin son 30 günde böyle bir olayı yok.</translation>
     </message>
+    <message>
+        <source>Booking delay</source>
+        <translation>Kayıt gecikmesi</translation>
+    </message>
+    <message>
+        <source>How far the provider&apos;s clock and books may lag behind.</source>
+        <translation>Sağlayıcının saatinin ve kayıtlarının en fazla ne kadar geriden gelebileceği.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>

@@ -15,7 +15,7 @@ update tekil.provider set features = '{authorize,checkout}' where provider_id = 
 
 -- name: add_webhooks
 -- Gives the merchants of a provider the webhook endpoint $2.
-select tekil.set_webhook(m.name, $2, true, sha256(uuid_send(gen_random_uuid())), '0', null) from tekil.merchant m where m.default_provider_id = $1
+select tekil.set_webhook(m.name, $2, true, sha256(uuid_send(gen_random_uuid())), '0') from tekil.merchant m where m.default_provider_id = $1
 
 -- name: add_key_days
 -- Adds the day partitions of the month that seeded payments lie in.

@@ -410,7 +410,8 @@ update tekil.staged_payment s set inquiry_at = null where s.inquiry_at is not nu
 
 -- name: allow_refunds
 -- Lets the merchants of the history request refunds themselves.
-select count(tekil.allow_refunds(m.name, true, 'demo')) from tekil.merchant m where m.merchant_id in (select p.merchant_id from plan p)
+select count(tekil.change_setup_as('merchant.refunds', 'change_merchant', m.name, null, '{"change":"set","refunds":true}', null, 'demo'))
+  from tekil.merchant m where m.merchant_id in (select p.merchant_id from plan p)
 
 -- name: backdate_steps
 -- Moves what each step of the timeline wrote to the moment that it stands for. A deadline moves with the row's earliest

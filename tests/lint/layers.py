@@ -9,6 +9,7 @@ QT_MODULES = re.compile(r"Qt(Charts|Concurrent|Core|DBus|Gui|Network|OpenGL|Prin
 MAX_BEAST_FILES = 6
 # Generated headers, and who may see them; None is everybody.
 GENERATED = {"sql_queries.h": ("core/", "app/sandbox/", "app/bench/"), "sql_schema.h": ("core/",),
+             "sql_setup.h": ("core/base/",),
              "sql_bench.h": ("app/bench/",), "sql_demo.h": ("app/sandbox/",),
              "sql_console.h": ("ui/", "app/bench/console_runs/"),
              "openapi_json.h": ("core/",), "settlement_profiles.h": ("core/",), "schema27_profiles.h": ("core/",),
@@ -57,6 +58,8 @@ def allowed(path: str, included: str, arrows: dict) -> bool:
     top, folder, target = path.split("/")[0], folder_of(path), folder_of(included)
     if included in GENERATED and GENERATED[included] is None:
         return True
+    if included == "sql_setup.h":
+        return path.startswith(GENERATED[included])
     if included in GENERATED:
         return path.startswith(GENERATED[included]) and folder not in ("core/base", "core/http") or top == "tests"
     if folder == target == "ui/pages" and path.count("/") > 2:  # only the list of pages sees them all

@@ -3,10 +3,10 @@
 #include "app/bench/measurements/interrupt.h"
 #include "app/bench/measurements/machine.h"
 #include "core/admin/setup/accounts.h"
+#include "core/admin/setup/changes.h"
 #include "core/base/api_key.h"
 #include "core/base/digest.h"
 #include "core/base/json.h"
-#include "core/providers/provider_store.h"
 #include "sql_bench.h"
 #include "sql_queries.h"
 
@@ -217,16 +217,16 @@ Result<void> Site::addProviders()
     const std::string url = m_bankUrl.empty() ? "http://127.0.0.1:9" : m_bankUrl;
     for (const auto& [suffix, id] :
          {std::pair("", &m_parties.provider), std::pair("-direct", &m_parties.directProvider)}) {
-        providers::NewProvider provider{.name = m_mark + suffix, .url = url};
-        provider.canIdempotent = true;
-        provider.canInquiry = true;
-        provider.timeout = 60s; // a slow bank is slow, not silent
-        const auto added = providers::addProvider(*m_owner, provider);
+        JsonWriter fields;
+        fields.member("change", "add").member("url", url).member("capability", "idempotent,inquiry");
+        fields.number("timeoutMs", 60'000); // a slow bank is slow, not silent
+        const std::string name = m_mark + suffix;
+        const auto added = setup::applyOrFail(*m_owner, {"change_provider", name, fields.take()}, "tekil-bench");
         if (!added)
             return added.error();
-        *id = *added;
-        m_parties.directProviderName = provider.name; // the last one's
-        const auto widened = m_owner->run(sql::bench::site::widenProvider, db::Params().add(*added).add(kConcurrency));
+        *id = added->id.value_or(0);
+        m_parties.directProviderName = name; // the last one's
+        const auto widened = m_owner->run(sql::bench::site::widenProvider, db::Params().add(*id).add(kConcurrency));
         if (!widened)
             return widened.error();
     }

@@ -1,5 +1,6 @@
 #include "core/admin/setup/changes.h"
 
+#include "core/base/setup_field.h"
 #include "core/db/first_column.h"
 #include "sql_queries.h"
 
@@ -17,16 +18,22 @@ std::string textOf(const JsonValue& object, std::string_view name)
 
 } // namespace
 
+void Change::addField(std::string_view field, std::string_view json)
+{
+    fields.insert(fields.size() - 1, fmt::format(",{}:{}", quoteJson(field), json));
+}
+
 Result<Outcome> apply(db::Connection& owner, const Change& change, std::string_view by)
 {
     db::Params params;
     params.add(change.kind).add(change.name).add(change.amount).add(change.fields).add(hex(change.secret)).add(by);
-    const auto rows = owner.run(sql::setup::change, params);
+    const auto rows = owner.run(sql::setup::change, params.add(change.auditName));
     const auto answer = rows ? parseJson(rows->text(0, 0)) : Result<JsonValue>(rows.error());
     if (!answer)
         return answer.error();
     const JsonValue& facts = *answer->find("facts");
-    Outcome outcome{textOf(*answer, "code"), textOf(facts, "field"), textOf(facts, "message"), {}, facts};
+    Outcome outcome{
+        textOf(*answer, "code"), textOf(facts, "field"), textOf(facts, "problem"), textOf(facts, "message"), {}, facts};
     if (outcome.message.empty())
         outcome.message = textOf(*answer, "message");
     if (facts.find("atMost"))
@@ -37,6 +44,40 @@ Result<Outcome> apply(db::Connection& owner, const Change& change, std::string_v
     for (const char* name : {"merchantId", "providerId", "accountId"})
         if (facts.find(name))
             outcome.id = std::stoll(textOf(facts, name));
+    return outcome;
+}
+
+Error errorOf(const Change& change, const Outcome& refusal)
+{
+    const std::string noun = change.kind.substr(change.kind.find('_') + 1);
+    if (refusal.code == "no_such_object")
+        return {ErrorCode::NotFound,
+                "there is no " + (noun == "webhook" ? "merchant named" : noun) + " " + change.name};
+
+    const DeclaredField* field = findDeclaredField(refusal.field, noun);
+    if (!field) {
+        const bool isTaken = refusal.problem == "taken", isLogin = noun == "operator";
+        return {isTaken ? ErrorCode::AlreadyExists : ErrorCode::InvalidArgument,
+                (isLogin ? "login" : noun) + " " + change.name + ": " + refusal.message
+                    + (isTaken && isLogin ? "; all databases of a server share its logins" : "")};
+    }
+
+    std::string text = field->option() + ": " + refusal.message;
+    if (refusal.problem == "required")
+        text = field->option() + " is required";
+    else if (refusal.facts.find("implied"))
+        text = field->option() + " is " + textOf(refusal.facts, "implied") + " with a provider of this kind";
+    else if (const auto fields = parseJson(change.fields);
+             fields && (refusal.problem == "no_account" || refusal.problem == "no_provider"))
+        text += ": " + textOf(*fields, field->name);
+    return {ErrorCode::InvalidArgument, text};
+}
+
+Result<Outcome> applyOrFail(db::Connection& owner, const Change& change, std::string_view by)
+{
+    auto outcome = apply(owner, change, by);
+    if (outcome && outcome->isRefusal())
+        return errorOf(change, *outcome);
     return outcome;
 }
 

@@ -1,5 +1,6 @@
 #include "core/admin/setup/operators.h"
 
+#include "core/admin/setup/changes.h"
 #include "core/base/digest.h"
 #include "core/base/password.h"
 #include "core/db/role_names.h"
@@ -16,20 +17,14 @@ std::string makePassword()
 }
 
 Result<void> addOperator(db::Connection& owner, std::string_view login, std::string_view role,
-                         std::string_view password)
+                         std::string_view password, std::string_view by)
 {
     const auto verifier = passwordVerifier(std::string(password));
     if (!verifier)
         return verifier.error();
-    const auto rows = owner.run(sql::people::makeOperator, db::Params().add(login).add(role).add(*verifier));
-    if (rows)
-        return {};
-    if (rows.error().sqlState == "42710")
-        return Error{ErrorCode::AlreadyExists,
-                     "there is a login " + std::string(login) + " already; all databases of a server share its logins"};
-    if (rows.error().sqlState == "22023")
-        return Error{ErrorCode::InvalidArgument, rows.error().detail};
-    return rows.error();
+    const std::string fields = JsonWriter().member("change", "add").member("role", role).take();
+    const auto added = setup::applyOrFail(owner, {"change_operator", std::string(login), fields, *verifier}, by);
+    return added ? Result<void>() : added.error();
 }
 
 std::string_view nameOf(OperatorChange change)
@@ -43,12 +38,16 @@ std::string_view nameOf(OperatorChange change)
 }
 
 Result<void> changeOperator(db::Connection& owner, std::string_view login, OperatorChange change,
-                            const std::optional<std::string>& role)
+                            const std::optional<std::string>& role, std::string_view by)
 {
-    const auto rows = owner.run(sql::people::changeOperator, db::Params().add(login).add(nameOf(change)).add(role));
-    if (!rows)
-        return rows.error();
-    const std::string_view outcome = rows->text(0, 0);
+    JsonWriter fields;
+    fields.member("change", nameOf(change));
+    if (role)
+        fields.member("role", *role);
+    const auto applied = setup::apply(owner, {"change_operator", std::string(login), fields.take()}, by);
+    if (!applied)
+        return applied.error();
+    const std::string& outcome = applied->code;
     if (outcome == "no_such_object")
         return Error{ErrorCode::NotFound, "no operator has the login " + std::string(login)};
     if (outcome == "no_change")
@@ -59,7 +58,7 @@ Result<void> changeOperator(db::Connection& owner, std::string_view login, Opera
     if (outcome == "needs_superuser")
         return Error{ErrorCode::Refused, "PostgreSQL refused to change the login " + std::string(login)
                                              + ", so nothing was changed" + remedy};
-    if (outcome == "partly")
+    if (applied->facts.at("keepsLoginRights").boolean)
         spdlog::warn("{} can no longer act, but PostgreSQL kept some of the login's rights, so it may still read{}",
                      login, remedy);
     else if (outcome != "done")

@@ -17,7 +17,7 @@ std::string makePassword();
 // Makes a login in the role (support, operations, finance, auditor, admin); the password reaches the server as a SCRAM
 // verifier only. AlreadyExists, InvalidArgument (a name or role that cannot be).
 Result<void> addOperator(db::Connection& owner, std::string_view login, std::string_view role,
-                         std::string_view password);
+                         std::string_view password, std::string_view by = "owner");
 
 enum class OperatorChange : std::uint8_t { Disable, Enable, Role };
 std::string_view nameOf(OperatorChange change);
@@ -26,7 +26,7 @@ std::string_view nameOf(OperatorChange change);
 // rights at once. NotFound, AlreadyExists (it is so already), InvalidArgument, Refused (with the remedy).
 // Disabling always takes effect; where PostgreSQL keeps the login's group, a warning is logged.
 Result<void> changeOperator(db::Connection& owner, std::string_view login, OperatorChange change,
-                            const std::optional<std::string>& role);
+                            const std::optional<std::string>& role, std::string_view by = "owner");
 
 struct RemadeLogin {
     std::string login;

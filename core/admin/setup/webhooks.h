@@ -1,11 +1,11 @@
-// Sets and removes a merchant's webhook, as the schema's owner. Both are audited.
+// Sets and removes a merchant's webhook, through the setup changes of changes.h.
 #pragma once
 
 #include "core/db/connection.h"
 
 #include <chrono>
 
-namespace tekil::messages {
+namespace tekil::setup {
 
 struct WebhookChange {
     std::string merchant;
@@ -18,8 +18,8 @@ struct WebhookChange {
 
 // Any change but a new secret alone also enables an endpoint that a 410 disabled.
 // Returns the new secret as "whsec_…", or an empty string if it is kept. InvalidArgument, NotFound.
-Result<std::string> setWebhook(db::Connection& connection, const WebhookChange& change, std::string_view by);
+Result<std::string> setWebhook(db::Connection& owner, const WebhookChange& wanted, std::string_view by);
 // Returns the number of undelivered events that were discarded. NotFound.
-Result<std::int64_t> removeWebhook(db::Connection& connection, const std::string& merchant, std::string_view by);
+Result<std::int64_t> removeWebhook(db::Connection& owner, const std::string& merchant, std::string_view by);
 
-} // namespace tekil::messages
+} // namespace tekil::setup

@@ -1,9 +1,5 @@
 -- The commands for operators.
 
--- name: change_operator
--- Changes an operator, by the name of the login: disable, enable or another role. See tekil.change_operator.
-select tekil.change_operator((select max(o.operator_id) from tekil.operator o where o.login = $1), $2, $3)
-
 -- name: logins
 -- The enabled operators whose login does not exist.
 select o.login from tekil.operator o
@@ -14,10 +10,6 @@ select o.login from tekil.operator o
 -- name: remake_login
 -- Makes the login of a restored operator. See tekil.remake_login.
 select tekil.remake_login($1, $2)
-
--- name: make_operator
--- Makes an operator's login with a SCRAM verifier. See tekil.make_operator.
-select tekil.make_operator($1, $2, $3)
 
 -- name: problems
 -- Operators whose login does not agree with their row. See tekil.verify_operators.

@@ -1,8 +1,8 @@
 -- The setup commands.
 
 -- name: change
--- Applies a setup change as the owner. See tekil.change_setup_as_owner.
-select tekil.change_setup_as_owner($1, $2, $3::bigint, $4::jsonb, decode(nullif($5, ''), 'hex'), $6)::text
+-- Applies a setup change as the owner. See tekil.change_setup_as.
+select tekil.change_setup_as(nullif($7, ''), $1, $2, $3::bigint, $4::jsonb, decode(nullif($5, ''), 'hex'), $6)::text
 
 -- name: accounts
 -- At most $2 accounts after number $1, each as a JSON object.
@@ -14,19 +14,6 @@ select jsonb_build_object('accountId', a.account_id, 'kind', a.kind, 'purpose', 
   join tekil.currency c on c.code = a.currency
  cross join lateral (select x.* from tekil.account_balance x where x.account_id = a.account_id offset 0) b
  where a.account_id > $1::bigint order by a.account_id limit $2::bigint
-
--- name: add_merchant
--- Adds a merchant with the hash of its API key; its default account, if any, is granted with it.
-with account as (select account_id from tekil.account where account_id = $3 and kind <> 'system'
-                 union all select null where $3 is null),
-     provider as (select provider_id from tekil.provider where name = $4),
-     added as (
-    insert into tekil.merchant (name, api_key_hash, default_account_id, default_provider_id, amount_limit, rate_per_second)
-    select $1, $2::bytea, a.account_id, p.provider_id, $5::numeric, $6::int from account a, provider p
-    returning merchant_id, default_account_id),
-     granted as (
-    insert into tekil.merchant_account (merchant_id, account_id) select merchant_id, default_account_id from added where $3 is not null)
-select (select merchant_id from added), exists (select from account), exists (select from provider)
 
 -- name: entries
 -- The merchants, providers, webhooks, operators or limits, each as a JSON object.
@@ -50,32 +37,13 @@ select e.account_id, e.currency, i.index
   from generate_series(0, $1::bigint - 1) i (index)
   join tekil.ledger_entry e on e.transaction_id = md5('demo customer ' || i.index)::uuid and e.amount_minor > 0 order by i.index
 
--- name: grant_account
--- Lets a merchant debit one more account; granting twice is the same as once.
-with merchant as (select merchant_id from tekil.merchant where name = $1),
-     account as (select account_id from tekil.account where account_id = $2 and kind <> 'system'),
-     granted as (
-    insert into tekil.merchant_account (merchant_id, account_id) select m.merchant_id, a.account_id from merchant m, account a
-    on conflict do nothing),
-     confirmed as (delete from tekil.doubtful_grant d using merchant m where d.merchant_id = m.merchant_id and d.account_id = $2)
-select (select merchant_id from merchant), (select account_id from account)
-
 -- name: cell
 -- The name of this database's cell. No row if it has none.
 select name from tekil.cell
 
--- name: allow_refunds
--- Lets a merchant ask for refunds itself, or no longer. See tekil.allow_refunds.
-select tekil.allow_refunds($1, $2, $3)
-
 -- name: point_simulated
 -- Points the simulated providers at the bank that now runs for them.
 update tekil.provider v set base_url = $1 where v.simulated
-
--- name: set_provider_settlement
--- Says how a provider's files are read. See tekil.set_provider_settlement.
-select tekil.set_provider_settlement($1, $2, $3::time, $4, $5, make_interval(secs => $6::bigint / 1000.0),
-                                     $8::numeric, $9::numeric, $7)
 
 -- name: merchant_by_key
 -- The merchants whose API keys hash to these values, and whether each key is read-only. A rotated key counts until its overlap ends.
@@ -108,9 +76,3 @@ update tekil.provider set base_url = $2 where name = $1 returning provider_id
 select not exists (select from tekil.operator), exists (select from tekil.provider v where v.simulated),
        (select i.broker = 'amqp' from tekil.engine_instance i where 'relay' = any (i.roles)
          order by i.started_at desc limit 1) is true
-
--- name: add_provider
--- Adds a provider; the name is taken once.
-insert into tekil.provider (name, base_url, can_idempotent, can_inquiry, timeout_ms, key_window, inquiry_grace, not_found_final, kind)
-values ($1, nullif($2, ''), $3, $4, $5, make_interval(secs => $6::bigint / 1000.0), make_interval(secs => $7::bigint / 1000.0), $8, $9)
-returning provider_id

@@ -85,10 +85,6 @@ returning w.operation_id, w.sequence, w.tries, w.merchant_id, d.revision, tekil.
 -- Queues the merchant's event with this id. Returns its position, and whether there is an endpoint.
 select p.position, tekil.resend_event($1, p.position) from tekil.find_event($1, $2) p (position)
 
--- name: set_webhook
--- Sets a merchant's webhook URL, secret or both. See tekil.set_webhook.
-select tekil.set_webhook($1, $2, $3::boolean, $4::bytea, $5::interval, $6)
-
 -- name: consume
 -- Processes the request messages of the payments $1: the inbox rows and the leases commit together. Copies that arrive at
 -- the same time wait for each other at the inbox's primary key. A payment waits for a worker while nobody holds its first
@@ -123,10 +119,6 @@ select t.operation_id, t.lease_epoch, t.merchant_id, t.idempotency_key, t.provid
   from taken t
 union all
 select i.operation_id, null, null, null, null, null, null, null, null, null, null, null from input i where not i.is_known
-
--- name: remove_webhook
--- Removes a merchant's webhook. See tekil.remove_webhook.
-select tekil.remove_webhook($1, $2)
 
 -- name: purge_inbox
 -- Deletes up to $1 inbox rows that are past their retention. A later copy finds its payment taken, and does nothing.

@@ -3,16 +3,14 @@
 -- Sets a merchant's webhook. A null URL or secret stays as it is. Earlier secrets sign for at most `overlap` more, and only
 -- the latest five are kept. Waiting deliveries are retried at once at a new URL.
 -- Any change but a new secret alone enables a disabled endpoint.
--- Returns done, no_merchant, or no_webhook if there is nothing to keep. The audit log gets no secret and no URL query.
--- With a null `by`, the caller writes the audit row.
+-- Returns done, no_merchant, or no_webhook if there is nothing to keep.
 create or replace function tekil.set_webhook(merchant_name text, new_url text, allows_private boolean, new_secret bytea,
-    overlap interval, by text) returns text
+    overlap interval) returns text
     language plpgsql
     set search_path = pg_catalog
 as $$
 declare
     id bigint;
-    was_disabled boolean;
 begin
     select m.merchant_id into id from tekil.merchant m where m.name = merchant_name for no key update;
     if id is null then
@@ -22,7 +20,7 @@ begin
         return 'no_webhook';
     end if;
     if new_url is not null or new_secret is null then
-        was_disabled := tekil.enable_webhook(id);
+        perform tekil.enable_webhook(id);
     end if;
     if new_url is not null then
         perform tekil.start_events(id);
@@ -41,17 +39,13 @@ begin
            and (s.expires_at <= clock_timestamp() or s.created_at not in (
                 select x.created_at from tekil.webhook_secret x where x.merchant_id = id order by x.created_at desc limit 5));
     end if;
-    perform tekil.write_audit('owner', null, by, 'merchant.webhook', 'merchant ' || merchant_name, null,
-        jsonb_strip_nulls(jsonb_build_object('url', split_part(new_url, '?', 1), 'enabled', nullif(was_disabled, false),
-            'allowPrivate', case when new_url is not null then allows_private end, 'newSecret', new_secret is not null)))
-      where by is not null;
     return 'done';
 end
 $$;
 
 -- Removes a merchant's webhook with its secrets. Returns how many undelivered events it discarded, or null if there is no
--- such merchant. With a null `by`, the caller writes the audit row.
-create or replace function tekil.remove_webhook(merchant_name text, by text) returns bigint
+-- such merchant.
+create or replace function tekil.remove_webhook(merchant_name text) returns bigint
     language plpgsql
     set search_path = pg_catalog
 as $$
@@ -66,10 +60,6 @@ begin
     delete from tekil.webhook_delivery d where d.merchant_id = id;
     get diagnostics discarded = row_count;
     delete from tekil.webhook_endpoint e where e.merchant_id = id;
-    if found and by is not null then
-        perform tekil.write_audit('owner', null, by, 'merchant.webhook_off', 'merchant ' || merchant_name, null,
-            jsonb_build_object('discarded', discarded));
-    end if;
     return discarded;
 end
 $$;

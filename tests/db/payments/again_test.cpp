@@ -22,7 +22,7 @@ void AgainTest::aRetryReplaysAfterEveryDefaultHasChanged()
     const Response first = desk.till->pay({.invoice = "1"});
     QCOMPARE(first.status, 201);
     const std::int64_t other = desk.account(100'000);
-    must(providers::addProvider(desk.books.owner, {.name = "another", .url = desk.bank->url(), .canInquiry = true}));
+    insertProvider(desk.books.owner, {.name = "another", .url = desk.bank->url(), .canInquiry = true});
     desk.books.sql("update tekil.merchant set default_account_id = " + std::to_string(other)
                    + ", default_provider_id = (select provider_id from tekil.provider where name = 'another'), "
                      "key_retention = '72 hours', amount_limit = 100");

@@ -19,13 +19,9 @@ Books::Books(std::int64_t balanceMinor) : owner(must(ownerSession.open())), engi
     account = openCustomerAccount(owner, "TRY", "A payer");
     if (balanceMinor > 0 && !ledger::fundAccount(owner, Uuid::next(), account, balanceMinor, "test"))
         qFatal("the account cannot be funded");
-    provider = must(providers::addProvider(
-        owner, {.name = "bank", .url = "http://127.0.0.1:1", .canIdempotent = true, .canInquiry = true}));
-    merchant
-        = must(payments::addMerchant(
-                   owner,
-                   {.name = "shop", .defaultAccountId = account, .provider = "bank", .limit = {}, .ratePerSecond = {}}))
-              .id;
+    provider = insertProvider(owner,
+                              {.name = "bank", .url = "http://127.0.0.1:1", .canIdempotent = true, .canInquiry = true});
+    merchant = insertMerchant(owner, {.name = "shop", .defaultAccountId = account, .provider = "bank"});
 }
 
 Books::~Books()

@@ -3,12 +3,12 @@
 #pragma once
 
 #include "core/admin/setup/accounts.h"
-#include "core/admin/setup/merchant_store.h"
 #include "core/db/connection.h"
 #include "core/payments/requests/request.h"
 #include "core/providers/provider_store.h"
 #include "sql_queries.h"
 #include "tests/db/payments/kept_session.h"
+#include "tests/db/payments/parties.h"
 #include "tests/support/cluster.h"
 #include "tests/support/ledger_oracle.h"
 

@@ -145,8 +145,8 @@ void TakeoverTest::whatHasEndedIsNeverTaken()
 
 void TakeoverTest::eachProviderHasItsOwnPlaces()
 {
-    const std::int64_t other = must(providers::addProvider(
-        m_books->owner, {.name = "other", .url = "http://127.0.0.1:1", .canIdempotent = true, .canInquiry = true}));
+    const std::int64_t other = insertProvider(
+        m_books->owner, {.name = "other", .url = "http://127.0.0.1:1", .canIdempotent = true, .canInquiry = true});
     for (int i = 0; i < 6; ++i)
         m_books->sent(std::to_string(i), 1'000);
     m_books->sql("update tekil.idempotency_record set provider_id = " + std::to_string(other)

@@ -41,7 +41,7 @@ Installation::Installation()
       m_events(m_lane, books.instance, context.options.secretsKey)
 {
     books.engine = must(db::Connection::open(books.database.dsn(), engineSettings()));
-    must(providers::addProvider(books.owner, {.name = kWalletProvider, .url = {}, .kind = "internal"}));
+    insertProvider(books.owner, {.name = kWalletProvider, .url = {}, .kind = "internal"});
 
     keepPlans();
     installCalendar();

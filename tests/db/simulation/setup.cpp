@@ -6,12 +6,11 @@ namespace tekil::test::simulation {
 std::string World::addProvider(const std::string& name, const std::string& features)
 {
     const bool canInquire = m_dice.percent(70);
-    std::string id = std::to_string(
-        must(providers::addProvider(m_books.owner, {.name = name,
-                                                    .url = "http://127.0.0.1:1",
-                                                    .canIdempotent = m_isIdempotent,
-                                                    .canInquiry = canInquire,
-                                                    .notFoundFinal = canInquire && m_dice.percent(50)})));
+    std::string id = std::to_string(insertProvider(m_books.owner, {.name = name,
+                                                                   .url = "http://127.0.0.1:1",
+                                                                   .canIdempotent = m_isIdempotent,
+                                                                   .canInquiry = canInquire,
+                                                                   .notFoundFinal = canInquire && m_dice.percent(50)}));
     m_tekil.query("update tekil.provider set features = $2, send_deadline = '1 hour' where provider_id = $1",
                   {id, features});
     return id;
@@ -54,12 +53,8 @@ void World::setUp()
     m_gatewayId = addProvider(gatewayName(), "{withdraw}");
     for (Merchant& merchant : m_business.merchants) {
         const std::string name = m_provider.name + "-" + merchant.name;
-        merchant.id = must(payments::addMerchant(m_books.owner, {.name = name,
-                                                                 .defaultAccountId = {},
-                                                                 .provider = m_provider.name,
-                                                                 .limit = {},
-                                                                 .ratePerSecond = {}}))
-                          .id;
+        merchant.id = insertMerchant(m_books.owner,
+                                     {.name = name, .defaultAccountId = {}, .provider = m_provider.name});
         m_tekil.query(
             "update tekil.merchant set refunds_allowed = true, withdrawals_allowed = true, approve_above = $3, "
             "daily_limit = 100000, withdraws_settled_only = $2 where merchant_id = $1",

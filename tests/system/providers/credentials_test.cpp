@@ -154,7 +154,7 @@ private Q_SLOTS:
                  {{"--kind", "stripe"}, "--secret-file is required"},
                  {{"--kind", "stripe", "--secret-file", "sk_live_typed_here"}, "cannot be read"},
                  {{"--kind", "iyzico", "--secret-file", secret}, "the API key, a colon"},
-                 {{"--kind", "iyzico", "--secret-file", secret, "--capability", "idempotent"},
+                 {{"--kind", "iyzico", "--secret-file", lab.file("pair", "key:secret"), "--capability", "idempotent"},
                   "--capability is inquiry"},
                  {{"--kind", "stripe", "--secret-file", secret, "--not-found-final"}, "--not-found-final"},
                  {{"--kind", "stripe", "--secret-file", secret, "--ca-file", secret}, "no PEM certificate"},

@@ -1,5 +1,6 @@
 #include "ui/pages/setup/setup_nouns.h"
 
+#include "core/base/setup_field.h"
 #include "ui/pages/setup/setup_columns.h"
 
 #include <QCoreApplication>
@@ -19,6 +20,16 @@ struct Texts {
 QStringList ids(const char* spaced)
 {
     return QString::fromLatin1(spaced).split(u' ');
+}
+
+// The fields that a change takes in one of its forms.
+QStringList formFields(std::string_view noun, std::string_view change, std::string_view form = "main")
+{
+    QStringList fields;
+    for (const DeclaredField& field : fieldsOfChange(noun, change))
+        if (field.form == form)
+            fields << QString::fromStdString(std::string(field.name));
+    return fields;
 }
 
 bool isDisabled(const QJsonObject& settings)
@@ -81,25 +92,16 @@ SetupNoun merchants()
             "withdrawals settledOnly approveAbove dailyLimit apiVersion "
             "events keyCreatedAt readKeyCreatedAt oldKeyExpiresAt"),
         {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
-          Texts::tr("The merchant gets an API key, which is shown once."),
-          ids("name provider defaultAccountId allowForeignAccount limit rate refunds withdrawals settledOnly "
-              "approveAbove dailyLimit"),
+          Texts::tr("The merchant gets an API key, which is shown once."), ids("name") + formFields("merchant", "add"),
           SecretKind::ApiKey},
-         {u"edit"_s,
-          kind,
-          u"set"_s,
-          Approval,
-          Texts::tr("Edit…"),
-          {},
-          ids("provider fallbackProvider defaultAccountId allowForeignAccount limit rate refunds withdrawals "
-              "settledOnly approveAbove dailyLimit apiVersion events")},
+         {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"), {}, formFields("merchant", "set")},
          {u"rotate"_s, kind, u"rotate_key"_s, Approval, Texts::tr("Rotate API key…"),
           Texts::tr("The new key is shown once. If the current key has leaked, revoke all keys first."),
-          ids("overlapMs"), SecretKind::ApiKey},
+          formFields("merchant", "rotate_key"), SecretKind::ApiKey},
          {u"rotateRead"_s, kind, u"rotate_read_key"_s, Approval, Texts::tr("New read-only key…"),
           Texts::tr("The key can read everything but move no money. It is shown once, and replaces any earlier "
                     "read-only key."),
-          ids("overlapMs"), SecretKind::ApiKey},
+          formFields("merchant", "rotate_read_key"), SecretKind::ApiKey},
          {u"revokeRead"_s,
           kind,
           u"revoke_read_keys"_s,
@@ -121,18 +123,20 @@ SetupNoun merchants()
          {u"revokeAll"_s, kind, u"revoke_all_keys"_s, Immediate, Texts::tr("Revoke all keys…"),
           Texts::tr("The merchant cannot send requests until a new API key is approved.")},
          {u"grant"_s, kind, u"grant"_s, Approval, Texts::tr("Grant account access…"),
-          Texts::tr("The merchant will be able to debit this account."), ids("accountId allowForeignAccount")},
+          Texts::tr("The merchant will be able to debit this account."), formFields("merchant", "grant")},
          {u"revokeGrant"_s, kind, u"revoke_grant"_s, Immediate, Texts::tr("Revoke account access…"),
-          Texts::tr("The merchant will no longer be able to debit this account."), ids("accountId")},
+          Texts::tr("The merchant will no longer be able to debit this account."),
+          formFields("merchant", "revoke_grant")},
          {u"grantProvider"_s, kind, u"grant_provider"_s, Approval, Texts::tr("Grant provider access…"),
-          Texts::tr("The merchant will be able to charge through this provider's account."), ids("grantedProvider")},
+          Texts::tr("The merchant will be able to charge through this provider's account."),
+          formFields("merchant", "grant_provider")},
          {u"revokeProvider"_s, kind, u"revoke_provider"_s, Immediate, Texts::tr("Revoke provider access…"),
           Texts::tr("The merchant's new payments at this provider are refused. Open payments and refunds continue."),
-          ids("grantedProvider")},
+          formFields("merchant", "revoke_provider")},
          {u"erase"_s, kind, u"erase_customer"_s, Approval, Texts::tr("Erase customer…"),
           Texts::tr("Removes the customer's ID, descriptions and provider data for good. Amounts stay. The reason is "
                     "kept, so do not name the customer in it."),
-          ids("customerId")},
+          formFields("merchant", "erase_customer")},
          {u"disable"_s,
           kind,
           u"disable"_s,
@@ -161,7 +165,8 @@ SetupNoun providers()
                 "proxyLogin "
                 "rate ratePerMinute simulated capability features paymentMethods publicUrl timeoutMs keyWindowMs "
                 "inquiryGraceMs notFoundFinal maxConcurrency "
-                "definiteRefusals profile cutOff zone folder feePercent feeFixed eventSecret secretCreatedAt "
+                "definiteRefusals profile cutOff zone folder settlementGraceMs feePercent feeFixed eventSecret "
+                "secretCreatedAt "
                 "oldSecretExpiresAt"),
             {{u"add"_s,
               kind,
@@ -169,12 +174,12 @@ SetupNoun providers()
               Approval,
               Texts::tr("Add…"),
               {},
-              ids("name providerKind url givenApiSecret feesPaidBy payoutsTo capability features publicUrl "
-                  "paymentMethods timeoutMs keyWindowMs inquiryGraceMs notFoundFinal")},
+              ids("name") + formFields("provider", "add", "address") + ids("givenApiSecret")
+                  + formFields("provider", "add", "owners") + formFields("provider", "add", "calls")},
              {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"),
               Texts::tr("Engines use the new settings without a restart."),
-              ids("url sameAccount capability features paymentMethods publicUrl timeoutMs keyWindowMs inquiryGraceMs "
-                  "notFoundFinal maxConcurrency rate ratePerMinute definiteRefusals"),
+              formFields("provider", "set", "address") + formFields("provider", "set", "calls")
+                  + formFields("provider", "set", "limits"),
               SecretKind::None, isExternal},
              {u"credentials"_s, kind, u"set"_s, Approval, Texts::tr("Credentials…"),
               Texts::tr("Secrets are encrypted on this computer, and cannot be shown again."),
@@ -193,13 +198,13 @@ SetupNoun providers()
               isExternal},
              {u"settlement"_s, kind, u"set"_s, Approval, Texts::tr("Settlement…"),
               Texts::tr("How this provider's settlement files are read and checked."),
-              ids("profile cutOff zone folder feePercent feeFixed"), SecretKind::None, isExternal},
+              formFields("provider", "set", "settlement"), SecretKind::None, isExternal},
              {u"owners"_s, kind, u"set"_s, Approval, Texts::tr("Owners…"),
               Texts::tr("Who owns the money at this provider. Earlier postings do not change."),
-              ids("feesPaidBy payoutsTo otherTraffic"), SecretKind::None, isExternal},
+              formFields("provider", "set", "owners"), SecretKind::None, isExternal},
              {u"schedule"_s, kind, u"set"_s, Approval, Texts::tr("Fetching…"),
               Texts::tr("An engine fetches the provider's settlement data, and applies it without approval."),
-              ids("fetchFrom fetchEveryMs"), SecretKind::None, canFetch},
+              formFields("provider", "set", "fetch"), SecretKind::None, canFetch},
              {u"fetch"_s,
               kind,
               u"fetch"_s,
@@ -211,10 +216,10 @@ SetupNoun providers()
               isFetching},
              {u"refetch"_s, kind, u"refetch"_s, Approval, Texts::tr("Fetch again…"),
               Texts::tr("Imports the rows of these days that are missing, including those of a voided import."),
-              ids("from to"), SecretKind::None, isFetching},
+              formFields("provider", "refetch"), SecretKind::None, isFetching},
              {u"rotate"_s, kind, u"rotate_secret"_s, Approval, Texts::tr("Event secret…"),
-              Texts::tr("The provider signs its events with this secret."), ids("givenSecret overlapMs"),
-              SecretKind::EventSecret, hasEventSecret},
+              Texts::tr("The provider signs its events with this secret."),
+              ids("givenSecret") + formFields("provider", "rotate_secret"), SecretKind::EventSecret, hasEventSecret},
              {u"disable"_s,
               kind,
               u"disable"_s,
@@ -239,11 +244,19 @@ SetupNoun accounts()
             accountCells,
             ids("owner accountKind currency"),
             {{u"add"_s, kind, u"open"_s, Immediate, Texts::tr("Open account…"),
-              Texts::tr("The account starts with a zero balance."), ids("currency accountKind owner")},
+              Texts::tr("The account starts with a zero balance."), formFields("account", "open")},
              {u"fund"_s, u"fund_account"_s, u"fund"_s, Approval, Texts::tr("Add funds…"),
               Texts::tr("Credits this account and debits the funding account."), ids("amount"), SecretKind::None,
               isEnabled},
-             {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Rename…"), {}, ids("owner"), SecretKind::None, isEnabled},
+             {u"edit"_s,
+              kind,
+              u"set"_s,
+              Approval,
+              Texts::tr("Rename…"),
+              {},
+              formFields("account", "set"),
+              SecretKind::None,
+              isEnabled},
              {u"close"_s,
               kind,
               u"close"_s,
@@ -271,7 +284,7 @@ SetupNoun operators()
              {u"adopt"_s, kind, u"adopt"_s, Approval, Texts::tr("Add existing login…"),
               Texts::tr("For a login that PostgreSQL already has, such as an LDAP or certificate user."),
               ids("existingLogin role")},
-             {u"role"_s, kind, u"role"_s, Approval, Texts::tr("Change role…"), {}, ids("role")},
+             {u"role"_s, kind, u"role"_s, Approval, Texts::tr("Change role…"), {}, formFields("operator", "role")},
              {u"reset"_s, kind, u"reset_password"_s, Approval, Texts::tr("Reset password…"),
               Texts::tr("Approval also ends the operator's sessions."), ids("givenPassword"), SecretKind::Password,
               hasOwnPassword},
@@ -317,15 +330,15 @@ SetupNoun webhooks()
             ids("webhookUrl allowPrivate signingSecret secretCreatedAt oldSecretExpiresAt failingSince lastError "
                 "connection connectionDetail connectionTestedAt"),
             {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"), Texts::tr("The signing secret is shown once."),
-              ids("merchant webhookUrl allowPrivate"), SecretKind::WebhookSecret},
-             {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"), {}, ids("webhookUrl allowPrivate")},
+              ids("merchant") + formFields("webhook", "add", "address"), SecretKind::WebhookSecret},
+             {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"), {}, formFields("webhook", "set", "address")},
              {u"test"_s, kind, u"test"_s, Immediate, Texts::tr("Test…"),
               Texts::tr("An engine sends a test event. The result appears in the list.")},
              {u"resend"_s, kind, u"resend"_s, Immediate, Texts::tr("Resend events…"),
               Texts::tr("All undelivered events are retried now, including parked ones.")},
              {u"rotate"_s, kind, u"rotate_secret"_s, Approval, Texts::tr("Rotate signing secret…"),
-              Texts::tr("During the overlap, each webhook carries both signatures."), ids("overlapMs"),
-              SecretKind::WebhookSecret},
+              Texts::tr("During the overlap, each webhook carries both signatures."),
+              formFields("webhook", "rotate_secret"), SecretKind::WebhookSecret},
              {u"remove"_s, kind, u"remove"_s, Approval, Texts::tr("Remove…"),
               Texts::tr("Undelivered events are discarded.")}}};
 }

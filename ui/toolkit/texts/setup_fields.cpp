@@ -1,6 +1,7 @@
 #include "ui/toolkit/texts/setup_fields.h"
 
 #include "core/base/currency.h"
+#include "core/base/setup_field.h"
 #include "ui/toolkit/widgets/text/format.h"
 #include "ui/toolkit/widgets/text/role_words.h"
 
@@ -8,6 +9,8 @@
 #include <QDateTime>
 #include <QJsonArray>
 #include <QTimeZone>
+
+#include <map>
 
 namespace tekil::ui {
 
@@ -22,59 +25,75 @@ struct Texts {
 
 using Fields = QHash<QString, SetupField>;
 
+// The texts of a field whose type is declared in core/base/setup_field.h.
+SetupField declared(const QString& label, const QString& hint = {})
+{
+    return {.label = label, .hint = hint};
+}
+
+SetupField::Type inputType(const DeclaredField& field)
+{
+    static const std::map<std::string_view, SetupField::Type> types{
+        {"flag", Flag},         {"on_off", Flag},      {"whole", Whole},     {"account", Whole},
+        {"duration", Duration}, {"amount", Decimal},   {"decimal", Decimal}, {"statuses", Statuses},
+        {"choice", Choice},     {"provider", Choice},  {"profile", Choice},  {"provider_kind", Choice},
+        {"currency", Choice},   {"credential", Choice}};
+    const auto found = types.find(field.type);
+    return found == types.end() ? Text : found->second;
+}
+
 Fields merchantFields()
 {
-    return {{u"name"_s,
-             {Text, Texts::tr("Name"), Texts::tr("Lower-case letters, digits, _ and -. It cannot be changed later.")}},
-            {u"merchant"_s, {Choice, Texts::tr("Merchant")}},
-            {u"defaultAccountId"_s,
-             {Whole, Texts::tr("Default account"),
-              Texts::tr("The account to debit when a payment names none. Leave empty for card payments."), true}},
-            {u"allowForeignAccount"_s, {Flag, Texts::tr("Allow another merchant's account")}},
-            {u"doubtfulAccountIds"_s, {Statuses, Texts::tr("Grants to review")}},
-            {u"provider"_s, {Choice, Texts::tr("Default provider")}},
-            {u"fallbackProvider"_s,
-             {Choice, Texts::tr("Fallback provider"),
-              Texts::tr("Takes checkouts while the default provider is unavailable."), true}},
-            {u"limit"_s, {Decimal, Texts::tr("Largest payment"), Texts::tr("Leave empty for no limit."), true}},
-            {u"rate"_s, {Whole, Texts::tr("Requests per second"), Texts::tr("Leave empty for no limit."), true}},
-            {u"apiVersion"_s,
-             {Whole, Texts::tr("API version"), Texts::tr("1 or 2. Only version 2 reports corrected outcomes.")}},
-            {u"refunds"_s, {Flag, Texts::tr("May refund through the API")}},
-            {u"withdrawals"_s, {Flag, Texts::tr("May withdraw through the API")}},
-            {u"approveAbove"_s,
-             {Decimal, Texts::tr("Approve withdrawals above"),
-              Texts::tr("In any currency. Leave empty for no threshold."), true}},
-            {u"dailyLimit"_s,
-             {Decimal, Texts::tr("Daily withdrawal limit"),
-              Texts::tr("The most that leaves without approval in 24 hours. If empty, the threshold applies."), true}},
-            {u"accountId"_s, {Whole, Texts::tr("Account number")}},
-            {u"accountIds"_s, {Statuses, Texts::tr("May debit accounts")}},
-            {u"grantedProvider"_s, {Choice, Texts::tr("Provider")}},
-            {u"providers"_s, {Statuses, Texts::tr("Own providers")}},
-            {u"customerId"_s, {Text, Texts::tr("Customer ID"), Texts::tr("Exactly as the merchant sent it.")}},
-            {u"customerPayments"_s, {Whole, Texts::tr("Payments linked to the customer")}},
-            {u"customerWallets"_s, {Whole, Texts::tr("Wallets linked to the customer")}},
-            {u"apiKey"_s, {Choice, Texts::tr("API key")}},
-            {u"readKey"_s, {Choice, Texts::tr("Read-only key")}},
-            {u"readKeyCreatedAt"_s, {Time, Texts::tr("Read-only key created")}},
-            {u"events"_s, {Flag, Texts::tr("Keep events without a webhook")}},
-            {u"eventId"_s, {Text, Texts::tr("Event ID")}},
-            {u"delivery"_s, {Choice, Texts::tr("Delivery")}},
-            {u"oldKeys"_s, {Choice, Texts::tr("Previous API keys")}},
-            {u"keyCreatedAt"_s, {Time, Texts::tr("API key created")}},
-            {u"oldKeyExpiresAt"_s, {Time, Texts::tr("Previous key expires")}},
-            {u"overlapMs"_s,
-             {Duration, Texts::tr("Overlap"),
-              Texts::tr("How long the previous one still works after approval. Enter 0 to end it at once.")}},
-            {u"disabled"_s, {Flag, Texts::tr("Disabled")}},
-            {u"webhookUrl"_s,
-             {Text, Texts::tr("Endpoint URL"), Texts::tr("Receives the events that are created from now on.")}},
-            {u"allowPrivate"_s, {Flag, Texts::tr("Allow private addresses")}},
-            {u"secret"_s, {Choice, Texts::tr("Signing secret")}},
-            {u"signingSecret"_s, {Choice, Texts::tr("Signing secret")}},
-            {u"secretCreatedAt"_s, {Time, Texts::tr("Signing secret created")}},
-            {u"oldSecretExpiresAt"_s, {Time, Texts::tr("Previous secret expires")}}};
+    return {
+        {u"name"_s,
+         {Text, Texts::tr("Name"), Texts::tr("Lower-case letters, digits, _ and -. It cannot be changed later.")}},
+        {u"merchant"_s, {Choice, Texts::tr("Merchant")}},
+        {u"defaultAccountId"_s,
+         declared(Texts::tr("Default account"),
+                  Texts::tr("The account to debit when a payment names none. Leave empty for card payments."))},
+        {u"allowForeignAccount"_s, declared(Texts::tr("Allow another merchant's account"))},
+        {u"doubtfulAccountIds"_s, {Statuses, Texts::tr("Grants to review")}},
+        {u"provider"_s, declared(Texts::tr("Default provider"))},
+        {u"fallbackProvider"_s, declared(Texts::tr("Fallback provider"),
+                                         Texts::tr("Takes checkouts while the default provider is unavailable."))},
+        {u"limit"_s, declared(Texts::tr("Largest payment"), Texts::tr("Leave empty for no limit."))},
+        {u"rate"_s, declared(Texts::tr("Requests per second"), Texts::tr("Leave empty for no limit."))},
+        {u"apiVersion"_s,
+         declared(Texts::tr("API version"), Texts::tr("1 or 2. Only version 2 reports corrected outcomes."))},
+        {u"refunds"_s, declared(Texts::tr("May refund through the API"))},
+        {u"withdrawals"_s, declared(Texts::tr("May withdraw through the API"))},
+        {u"approveAbove"_s,
+         declared(Texts::tr("Approve withdrawals above"), Texts::tr("In any currency. Leave empty for no threshold."))},
+        {u"dailyLimit"_s,
+         declared(Texts::tr("Daily withdrawal limit"),
+                  Texts::tr("The most that leaves without approval in 24 hours. If empty, the threshold applies."))},
+        {u"accountId"_s, declared(Texts::tr("Account number"))},
+        {u"accountIds"_s, {Statuses, Texts::tr("May debit accounts")}},
+        {u"grantedProvider"_s, declared(Texts::tr("Provider"))},
+        {u"providers"_s, {Statuses, Texts::tr("Own providers")}},
+        {u"customerId"_s, declared(Texts::tr("Customer ID"), Texts::tr("Exactly as the merchant sent it."))},
+        {u"customerPayments"_s, {Whole, Texts::tr("Payments linked to the customer")}},
+        {u"customerWallets"_s, {Whole, Texts::tr("Wallets linked to the customer")}},
+        {u"apiKey"_s, {Choice, Texts::tr("API key")}},
+        {u"readKey"_s, {Choice, Texts::tr("Read-only key")}},
+        {u"readKeyCreatedAt"_s, {Time, Texts::tr("Read-only key created")}},
+        {u"events"_s, declared(Texts::tr("Keep events without a webhook"))},
+        {u"eventId"_s, declared(Texts::tr("Event ID"))},
+        {u"delivery"_s, {Choice, Texts::tr("Delivery")}},
+        {u"oldKeys"_s, {Choice, Texts::tr("Previous API keys")}},
+        {u"keyCreatedAt"_s, {Time, Texts::tr("API key created")}},
+        {u"oldKeyExpiresAt"_s, {Time, Texts::tr("Previous key expires")}},
+        {u"overlapMs"_s,
+         declared(Texts::tr("Overlap"),
+                  Texts::tr("How long the previous one still works after approval. Enter 0 to end it at once."))},
+        {u"disabled"_s, {Flag, Texts::tr("Disabled")}},
+        {u"webhookUrl"_s,
+         declared(Texts::tr("Endpoint URL"), Texts::tr("Receives the events that are created from now on."))},
+        {u"allowPrivate"_s, declared(Texts::tr("Allow private addresses"))},
+        {u"secret"_s, {Choice, Texts::tr("Signing secret")}},
+        {u"signingSecret"_s, {Choice, Texts::tr("Signing secret")}},
+        {u"secretCreatedAt"_s, {Time, Texts::tr("Signing secret created")}},
+        {u"oldSecretExpiresAt"_s, {Time, Texts::tr("Previous secret expires")}}};
 }
 
 Fields providerFields()
@@ -84,118 +103,117 @@ Fields providerFields()
         {u"simulated"_s, {Flag, Texts::tr("Simulated bank")}},
         {u"shared"_s, {Flag, Texts::tr("Open to all merchants")}},
         {u"merchants"_s, {Statuses, Texts::tr("Belongs to")}},
-        {u"url"_s, {Text, Texts::tr("Base URL"), Texts::tr("For example https://api.example.com/v1")}},
+        {u"url"_s, declared(Texts::tr("Base URL"), Texts::tr("For example https://api.example.com/v1"))},
         {u"sameAccount"_s,
-         {Flag, Texts::tr("Same provider account"),
-          Texts::tr("Select only if the provider still knows every earlier request. Otherwise, open payments are never "
-                    "sent again after this change.")}},
+         declared(
+             Texts::tr("Same provider account"),
+             Texts::tr(
+                 "Select only if the provider still knows every earlier request. Otherwise, open payments are never "
+                 "sent again after this change."))},
         {u"capability"_s,
-         {Choice, Texts::tr("Capabilities"),
-          Texts::tr("Claiming a capability that the provider lacks can charge a customer twice.")}},
-        {u"features"_s,
-         {Text, Texts::tr("Features"), Texts::tr("The optional calls that it supports, for example authorize,checkout"),
-          true}},
-        {u"paymentMethods"_s,
-         {Text, Texts::tr("Payment methods"),
-          Texts::tr("For example card,ideal,sepa_debit. Leave empty for cards only."), true}},
+         declared(Texts::tr("Capabilities"),
+                  Texts::tr("Claiming a capability that the provider lacks can charge a customer twice."))},
+        {u"features"_s, declared(Texts::tr("Features"),
+                                 Texts::tr("The optional calls that it supports, for example authorize,checkout"))},
+        {u"paymentMethods"_s, declared(Texts::tr("Payment methods"),
+                                       Texts::tr("For example card,ideal,sepa_debit. Leave empty for cards only."))},
         {u"publicUrl"_s,
-         {Text, Texts::tr("Public URL"),
-          Texts::tr("Where customers reach this engine. iyzico's checkout returns them there."), true}},
-        {u"timeoutMs"_s, {Duration, Texts::tr("Timeout")}},
+         declared(Texts::tr("Public URL"),
+                  Texts::tr("Where customers reach this engine. iyzico's checkout returns them there."))},
+        {u"timeoutMs"_s, declared(Texts::tr("Timeout"))},
         {u"keyWindowMs"_s,
-         {Duration, Texts::tr("Idempotency key retention"), Texts::tr("How long the provider remembers a key.")}},
+         declared(Texts::tr("Idempotency key retention"), Texts::tr("How long the provider remembers a key."))},
         {u"inquiryGraceMs"_s,
-         {Duration, Texts::tr("Inquiry delay"),
-          Texts::tr("How long a charge may take to appear in status inquiries.")}},
+         declared(Texts::tr("Inquiry delay"), Texts::tr("How long a charge may take to appear in status inquiries."))},
         {u"notFoundFinal"_s,
-         {Flag, Texts::tr("“Not found” is final"),
-          Texts::tr("After the inquiry delay, “not found” fails the payment and releases its reservation.")}},
-        {u"maxConcurrency"_s, {Whole, Texts::tr("Simultaneous calls")}},
+         declared(Texts::tr("“Not found” is final"),
+                  Texts::tr("After the inquiry delay, “not found” fails the payment and releases its reservation."))},
+        {u"maxConcurrency"_s, declared(Texts::tr("Simultaneous calls"))},
         {u"definiteRefusals"_s,
-         {Statuses, Texts::tr("Definite refusals"),
-          Texts::tr("HTTP statuses that prove that nothing was charged, such as 400, 422."), true}},
-        {u"profile"_s, {Choice, Texts::tr("Settlement profile"), {}, true}},
-        {u"cutOff"_s,
-         {Text, Texts::tr("Cut-off time"), Texts::tr("When the provider's day begins, such as 23:00."), true}},
-        {u"zone"_s, {Text, Texts::tr("Time zone"), Texts::tr("For example Europe/Istanbul"), true}},
+         declared(Texts::tr("Definite refusals"),
+                  Texts::tr("HTTP statuses that prove that nothing was charged, such as 400, 422."))},
+        {u"profile"_s, declared(Texts::tr("Settlement profile"))},
+        {u"cutOff"_s, declared(Texts::tr("Cut-off time"), Texts::tr("When the provider's day begins, such as 23:00."))},
+        {u"zone"_s, declared(Texts::tr("Time zone"), Texts::tr("For example Europe/Istanbul"))},
         {u"folder"_s,
-         {Text, Texts::tr("Watched folder"),
-          Texts::tr("A folder on the engine's computer. Its files are applied without approval."), true}},
+         declared(Texts::tr("Watched folder"),
+                  Texts::tr("A folder on the engine's computer. Its files are applied without approval."))},
+        {u"settlementGraceMs"_s,
+         declared(Texts::tr("Booking delay"), Texts::tr("How far the provider's clock and books may lag behind."))},
         {u"feePercent"_s,
-         {Decimal, Texts::tr("Agreed fee, percent"), Texts::tr("Leave both fees empty to skip the fee check."), true}},
-        {u"feeFixed"_s, {Decimal, Texts::tr("Agreed fee, per charge"), {}, true}},
+         declared(Texts::tr("Agreed fee, percent"), Texts::tr("Leave both fees empty to skip the fee check."))},
+        {u"feeFixed"_s, declared(Texts::tr("Agreed fee, per charge"))},
         {u"givenSecret"_s,
          {Password, Texts::tr("Secret from the provider"), Texts::tr("Leave empty to generate one."), true}}};
 }
 
 Fields accessFields()
 {
-    return {
-        {u"providerKind"_s, {Choice, Texts::tr("Provider type")}},
-        {u"apiSecret"_s, {Choice, Texts::tr("API secret")}},
-        {u"givenApiSecret"_s, {Password, Texts::tr("API secret")}},
-        {u"removeApiSecret"_s, {Flag, Texts::tr("Remove the API secret")}},
-        {u"clientCertificate"_s, {Choice, Texts::tr("Client certificate")}},
-        {u"clientCertificateFile"_s,
-         {File, Texts::tr("Client certificate"), Texts::tr("A PEM file with the certificate and its private key."),
-          true}},
-        {u"removeClientCertificate"_s, {Flag, Texts::tr("Remove the client certificate")}},
-        {u"ca"_s, {Choice, Texts::tr("Private CA")}},
-        {u"caFile"_s,
-         {File, Texts::tr("Private CA"), Texts::tr("A PEM file. It is trusted instead of the system's certificates."),
-          true}},
-        {u"removeCa"_s, {Flag, Texts::tr("Remove the private CA")}},
-        {u"proxy"_s, {Text, Texts::tr("Proxy"), Texts::tr("For example http://proxy.example.com:3128"), true}},
-        {u"proxyLogin"_s, {Choice, Texts::tr("Proxy login")}},
-        {u"givenProxyLogin"_s,
-         {Password, Texts::tr("Proxy login"), Texts::tr("The user name, a colon, then the password.")}},
-        {u"removeProxyLogin"_s, {Flag, Texts::tr("Remove the proxy login")}},
-        {u"ratePerMinute"_s, {Whole, Texts::tr("Requests per minute"), Texts::tr("Leave empty for no limit."), true}},
-        {u"eventSecret"_s, {Choice, Texts::tr("Signing secret")}},
-        {u"connection"_s, {Choice, Texts::tr("Connection test")}},
-        {u"connectionDetail"_s, {Text, Texts::tr("Test details")}},
-        {u"connectionTestedAt"_s, {Time, Texts::tr("Tested")}}};
+    return {{u"providerKind"_s, declared(Texts::tr("Provider type"))},
+            {u"apiSecret"_s, declared(Texts::tr("API secret"))},
+            {u"givenApiSecret"_s, {Password, Texts::tr("API secret")}},
+            {u"removeApiSecret"_s, {Flag, Texts::tr("Remove the API secret")}},
+            {u"clientCertificate"_s, declared(Texts::tr("Client certificate"))},
+            {u"clientCertificateFile"_s,
+             {File, Texts::tr("Client certificate"), Texts::tr("A PEM file with the certificate and its private key."),
+              true}},
+            {u"removeClientCertificate"_s, {Flag, Texts::tr("Remove the client certificate")}},
+            {u"ca"_s, declared(Texts::tr("Private CA"))},
+            {u"caFile"_s,
+             {File, Texts::tr("Private CA"),
+              Texts::tr("A PEM file. It is trusted instead of the system's certificates."), true}},
+            {u"removeCa"_s, {Flag, Texts::tr("Remove the private CA")}},
+            {u"proxy"_s, declared(Texts::tr("Proxy"), Texts::tr("For example http://proxy.example.com:3128"))},
+            {u"proxyLogin"_s, declared(Texts::tr("Proxy login"))},
+            {u"givenProxyLogin"_s,
+             {Password, Texts::tr("Proxy login"), Texts::tr("The user name, a colon, then the password.")}},
+            {u"removeProxyLogin"_s, {Flag, Texts::tr("Remove the proxy login")}},
+            {u"ratePerMinute"_s, declared(Texts::tr("Requests per minute"), Texts::tr("Leave empty for no limit."))},
+            {u"eventSecret"_s, {Choice, Texts::tr("Signing secret")}},
+            {u"connection"_s, {Choice, Texts::tr("Connection test")}},
+            {u"connectionDetail"_s, {Text, Texts::tr("Test details")}},
+            {u"connectionTestedAt"_s, {Time, Texts::tr("Tested")}}};
 }
 
 Fields ownerFields()
 {
-    return {{u"business"_s,
-             {Choice, Texts::tr("Whose money is it?"),
-              Texts::tr("A shop bears the provider's fees and receives its payouts. On a platform, merchants bear the "
-                        "fees and withdraw only settled money.")}},
-            {u"feesPaidBy"_s, {Choice, Texts::tr("Fees are paid by")}},
-            {u"payoutsTo"_s,
-             {Choice, Texts::tr("Payouts go to"),
-              Texts::tr("Choose Merchant for your own shop. Each payout then lowers its balance.")}},
-            {u"otherTraffic"_s,
-             {Choice, Texts::tr("Other systems on this account"),
-              Texts::tr("If expected, their lines are posted to one account, without cases.")}},
-            {u"settledOnly"_s, {Flag, Texts::tr("May withdraw only settled card money")}}};
+    return {
+        {u"business"_s,
+         {Choice, Texts::tr("Whose money is it?"),
+          Texts::tr("A shop bears the provider's fees and receives its payouts. On a platform, merchants bear the "
+                    "fees and withdraw only settled money.")}},
+        {u"feesPaidBy"_s, declared(Texts::tr("Fees are paid by"))},
+        {u"payoutsTo"_s,
+         declared(Texts::tr("Payouts go to"),
+                  Texts::tr("Choose Merchant for your own shop. Each payout then lowers its balance."))},
+        {u"otherTraffic"_s, declared(Texts::tr("Other systems on this account"),
+                                     Texts::tr("If expected, their lines are posted to one account, without cases."))},
+        {u"settledOnly"_s, declared(Texts::tr("May withdraw only settled card money"))}};
 }
 
 Fields fetchFields()
 {
-    return {{u"fetchFrom"_s,
-             {Text, Texts::tr("Fetch from"),
-              Texts::tr("The first day, such as 2026-03-05. Leave empty to turn fetching off."), true}},
-            {u"fetchEveryMs"_s, {Duration, Texts::tr("Fetch interval")}},
-            {u"fetch"_s, {Choice, Texts::tr("Settlement fetch")}},
-            {u"fetchStatus"_s, {Choice, Texts::tr("Settlement fetch")}},
-            {u"fetchedAt"_s, {Time, Texts::tr("Last successful fetch")}},
-            {u"fetchFailedAt"_s, {Time, Texts::tr("Last failed fetch")}},
-            {u"fetchError"_s, {Choice, Texts::tr("Last fetch error")}},
-            {u"fetchErrorDetail"_s, {Text, Texts::tr("Error details")}},
-            {u"from"_s, {Text, Texts::tr("First day"), Texts::tr("For example 2026-03-05")}},
-            {u"to"_s, {Text, Texts::tr("Last day")}}};
+    return {
+        {u"fetchFrom"_s, declared(Texts::tr("Fetch from"),
+                                  Texts::tr("The first day, such as 2026-03-05. Leave empty to turn fetching off."))},
+        {u"fetchEveryMs"_s, declared(Texts::tr("Fetch interval"))},
+        {u"fetch"_s, {Choice, Texts::tr("Settlement fetch")}},
+        {u"fetchStatus"_s, {Choice, Texts::tr("Settlement fetch")}},
+        {u"fetchedAt"_s, {Time, Texts::tr("Last successful fetch")}},
+        {u"fetchFailedAt"_s, {Time, Texts::tr("Last failed fetch")}},
+        {u"fetchError"_s, {Choice, Texts::tr("Last fetch error")}},
+        {u"fetchErrorDetail"_s, {Text, Texts::tr("Error details")}},
+        {u"from"_s, declared(Texts::tr("First day"), Texts::tr("For example 2026-03-05"))},
+        {u"to"_s, declared(Texts::tr("Last day"))}};
 }
 
 Fields channelFields()
 {
-    return {{u"channelKind"_s, {Choice, Texts::tr("Channel type")}},
-            {u"channelUrl"_s, {Text, Texts::tr("URL")}},
+    return {{u"channelKind"_s, declared(Texts::tr("Channel type"))},
+            {u"channelUrl"_s, declared(Texts::tr("URL"))},
             {u"channelSecret"_s, {Choice, Texts::tr("Stored secret")}},
-            {u"mailFrom"_s, {Text, Texts::tr("Sender address")}},
-            {u"mailTo"_s, {Text, Texts::tr("Recipients"), Texts::tr("E-mail addresses, separated by commas.")}},
+            {u"mailFrom"_s, declared(Texts::tr("Sender address"))},
+            {u"mailTo"_s, declared(Texts::tr("Recipients"), Texts::tr("E-mail addresses, separated by commas."))},
             {u"mailUser"_s, {Text, Texts::tr("SMTP user"), Texts::tr("Leave empty to use the sender address."), true}},
             {u"mailPassword"_s,
              {Password, Texts::tr("SMTP password"), Texts::tr("Leave empty if the server needs no login.")}},
@@ -207,12 +225,12 @@ Fields channelFields()
 
 Fields otherFields()
 {
-    return {{u"currency"_s, {Choice, Texts::tr("Currency")}},
+    return {{u"currency"_s, declared(Texts::tr("Currency"))},
             {u"ledgerZone"_s,
              {Choice, Texts::tr("Business time zone"),
               Texts::tr("Day close, reports and today's totals count days in this zone.")}},
-            {u"accountKind"_s, {Choice, Texts::tr("Account type")}},
-            {u"owner"_s, {Text, Texts::tr("Account holder"), {}, true}},
+            {u"accountKind"_s, declared(Texts::tr("Account type"))},
+            {u"owner"_s, declared(Texts::tr("Account holder"))},
             {u"status"_s, {Choice, Texts::tr("Status")}},
             {u"amount"_s, {Decimal, Texts::tr("Amount")}},
             {u"balance"_s,
@@ -221,7 +239,7 @@ Fields otherFields()
             {u"login"_s, {Text, Texts::tr("Login"), Texts::tr("Lower-case letters, digits, _ and dots.")}},
             {u"existingLogin"_s,
              {Text, Texts::tr("Database login"), Texts::tr("It keeps its password and its other rights.")}},
-            {u"role"_s, {Choice, Texts::tr("Role")}},
+            {u"role"_s, declared(Texts::tr("Role"))},
             {u"external"_s, {Flag, Texts::tr("Existing database login")}},
             {u"hasLogin"_s, {Flag, Texts::tr("Linked to its login")}},
             {u"createdAt"_s, {Time, Texts::tr("Added")}},
@@ -249,6 +267,12 @@ Fields allFields()
     fields.insert(fetchFields());
     fields.insert(channelFields());
     fields.insert(otherFields());
+    for (auto entry = fields.begin(); entry != fields.end(); ++entry) {
+        if (const DeclaredField* field = findDeclaredField(entry.key().toStdString())) {
+            entry->type = inputType(*field);
+            entry->isOptional = field->mayBeNull || entry->type == Statuses;
+        }
+    }
     return fields;
 }
 
@@ -292,17 +316,15 @@ QStringList fixedChoices(const QString& id)
             codes << QString::fromStdString(std::string(currency.code()));
         return codes;
     }
-    static const QHash<QString, QStringList> choices{
-        {u"capability"_s, {u"none"_s, u"inquiry"_s, u"idempotent"_s, u"idempotent,inquiry"_s}},
-        {u"accountKind"_s, {u"customer"_s, u"merchant"_s}},
-        {u"role"_s, {u"support"_s, u"operations"_s, u"finance"_s, u"auditor"_s, u"admin"_s}},
-        {u"channelKind"_s, {u"chat"_s, u"teams"_s, u"discord"_s, u"email"_s}},
-        {u"bank"_s, {u"simulated"_s, u"own"_s}},
-        {u"business"_s, {u"shop"_s, u"platform"_s}},
-        {u"feesPaidBy"_s, {u"operator"_s, u"merchant"_s}},
-        {u"payoutsTo"_s, {u"operator"_s, u"merchant"_s}},
-        {u"otherTraffic"_s, {u"none"_s, u"expected"_s}},
-        {u"label"_s, {u"test"_s, u"prod"_s}}};
+    if (const DeclaredField* field = findDeclaredField(id.toStdString())) {
+        QStringList codes;
+        for (const std::string& code : field->choices())
+            codes << QString::fromStdString(code);
+        return codes;
+    }
+    static const QHash<QString, QStringList> choices{{u"bank"_s, {u"simulated"_s, u"own"_s}},
+                                                     {u"business"_s, {u"shop"_s, u"platform"_s}},
+                                                     {u"label"_s, {u"test"_s, u"prod"_s}}};
     return choices.value(id);
 }
 

@@ -1,62 +1,63 @@
 -- Every change of the setup is validated by tekil.preview_setup, and applied at once or after approval.
 
--- The one list of setup changes. A change is a JSON object: {"change":"set", …fields}. `secret` names what must come with it.
--- In the console, a change needs approval unless it only takes a right away or cannot affect money. No row: no such change.
+-- The one list of setup changes. A change is a JSON object: {"change":"set", …fields}; see fields.sql for those.
+-- `secret` names what must come with it. In the console, a change needs approval unless it only takes a right away or
+-- cannot affect money. No row: no such change.
 create or replace function tekil.setup_rule(wanted_kind text, wanted_change text)
     returns table (required text[], optional text[], secret text, needs_approval boolean)
-    language sql immutable rows 1
+    language sql stable rows 1
     set search_path = pg_catalog
 as $$
-    select r.required::text[], r.optional::text[], r.secret, r.needs_approval
+    select array(select f.field from tekil.setup_field f
+                  where 'change_' || f.noun = r.kind and r.change || '!' = any (f.changes) order by f.place),
+           array(select f.field from tekil.setup_field f
+                  where 'change_' || f.noun = r.kind and r.change = any (f.changes) order by f.place),
+           r.secret, r.needs_approval
       from (values
-        ('change_merchant', 'add',             '{provider}', '{defaultAccountId,allowForeignAccount,limit,rate,refunds,withdrawals,'
-            'approveAbove,dailyLimit,settledOnly}', 'key_hash', true),
-        ('change_merchant', 'set',             '{}', '{defaultAccountId,allowForeignAccount,provider,limit,rate,refunds,withdrawals,'
-            'approveAbove,dailyLimit,settledOnly,apiVersion,fallbackProvider,events}', null, true),
-        ('change_merchant', 'enable',          '{}', '{}', null, true),
-        ('change_merchant', 'disable',         '{}', '{}', null, false),
-        ('change_merchant', 'rotate_key',      '{overlapMs}', '{}', 'key_hash', true),
-        ('change_merchant', 'rotate_read_key', '{overlapMs}', '{}', 'key_hash', true),
-        ('change_merchant', 'revoke_read_keys', '{}', '{}', null, false),
-        ('change_merchant', 'revoke_old_keys', '{}', '{}', null, false),
-        ('change_merchant', 'revoke_all_keys', '{}', '{}', null, false),
-        ('change_merchant', 'grant',           '{accountId}', '{allowForeignAccount}', null, true),
-        ('change_merchant', 'revoke_grant',    '{accountId}', '{}', null, false),
-        ('change_merchant', 'grant_provider',  '{grantedProvider}', '{}', null, true),
-        ('change_merchant', 'revoke_provider', '{grantedProvider}', '{}', null, false),
-        ('change_merchant', 'erase_customer',  '{customerId}', '{}', null, true),
-        ('change_provider', 'add',             '{}', '{providerKind,url,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,feesPaidBy,payoutsTo,'
-            'features,paymentMethods,publicUrl,rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
-        ('change_provider', 'set',             '{}', '{url,sameAccount,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
-            'maxConcurrency,definiteRefusals,profile,cutOff,zone,folder,feePercent,feeFixed,fetchFrom,fetchEveryMs,feesPaidBy,payoutsTo,otherTraffic,'
-            'features,paymentMethods,publicUrl,rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
-        ('change_provider', 'test',            '{}', '{}', null, false),
-        ('change_provider', 'fetch',           '{}', '{}', null, false),
-        ('change_provider', 'refetch',         '{from,to}', '{}', null, true),
-        ('change_provider', 'enable',          '{}', '{}', null, true),
-        ('change_provider', 'disable',         '{}', '{}', null, false),
-        ('change_provider', 'rotate_secret',   '{overlapMs}', '{}', 'event_secret', true),
-        ('change_webhook',  'add',             '{webhookUrl}', '{allowPrivate}', 'webhook_secret', true),
-        ('change_webhook',  'set',             '{}', '{webhookUrl,allowPrivate}', null, true),
-        ('change_webhook',  'rotate_secret',   '{overlapMs}', '{}', 'webhook_secret', true),
-        ('change_webhook',  'test',            '{}', '{}', null, false),
-        ('change_webhook',  'resend',          '{}', '{eventId}', null, false),
-        ('change_webhook',  'remove',          '{}', '{}', null, true),
-        ('change_channel',  'add',             '{channelKind,channelUrl}', '{mailFrom,mailTo,allowPrivate}', 'channel_secret', true),
-        ('change_channel',  'test',            '{}', '{}', null, false),
-        ('change_channel',  'remove',          '{}', '{}', null, true),
-        ('change_account',  'open',            '{currency,accountKind}', '{owner}', null, false),
-        ('change_account',  'set',             '{}', '{owner}', null, true),
-        ('change_account',  'close',           '{}', '{}', null, true),
-        ('fund_account',    'fund',            '{}', '{}', null, true),
-        ('change_operator', 'add',             '{role}', '{}', 'verifier', true),
-        ('change_operator', 'adopt',           '{role}', '{}', null, true),
-        ('change_operator', 'reset_password',  '{}', '{}', 'verifier', true),
-        ('change_operator', 'role',            '{role}', '{}', null, true),
-        ('change_operator', 'enable',          '{}', '{}', null, true),
-        ('change_operator', 'disable',         '{}', '{}', null, true),
-        ('change_limit',    'set',             '{}', '{}', null, true)
-      ) r (kind, change, required, optional, secret, needs_approval)
+        ('change_merchant', 'add',              'key_hash',       true),
+        ('change_merchant', 'set',              null,             true),
+        ('change_merchant', 'enable',           null,             true),
+        ('change_merchant', 'disable',          null,             false),
+        ('change_merchant', 'rotate_key',       'key_hash',       true),
+        ('change_merchant', 'rotate_read_key',  'key_hash',       true),
+        ('change_merchant', 'revoke_read_keys', null,             false),
+        ('change_merchant', 'revoke_old_keys',  null,             false),
+        ('change_merchant', 'revoke_all_keys',  null,             false),
+        ('change_merchant', 'grant',            null,             true),
+        ('change_merchant', 'revoke_grant',     null,             false),
+        ('change_merchant', 'grant_provider',   null,             true),
+        ('change_merchant', 'revoke_provider',  null,             false),
+        ('change_merchant', 'erase_customer',   null,             true),
+        ('change_provider', 'add',              'credentials',    true),
+        ('change_provider', 'set',              'credentials',    true),
+        ('change_provider', 'test',             null,             false),
+        ('change_provider', 'fetch',            null,             false),
+        ('change_provider', 'refetch',          null,             true),
+        ('change_provider', 'enable',           null,             true),
+        ('change_provider', 'disable',          null,             false),
+        ('change_provider', 'rotate_secret',    'event_secret',   true),
+        ('change_webhook',  'add',              'webhook_secret', true),
+        ('change_webhook',  'set',              null,             true),
+        ('change_webhook',  'enable',           null,             true),
+        ('change_webhook',  'rotate_secret',    'webhook_secret', true),
+        ('change_webhook',  'test',             null,             false),
+        ('change_webhook',  'resend',           null,             false),
+        ('change_webhook',  'remove',           null,             true),
+        ('change_channel',  'add',              'channel_secret', true),
+        ('change_channel',  'test',             null,             false),
+        ('change_channel',  'remove',           null,             true),
+        ('change_account',  'open',             null,             false),
+        ('change_account',  'set',              null,             true),
+        ('change_account',  'close',            null,             true),
+        ('fund_account',    'fund',             null,             true),
+        ('change_operator', 'add',              'verifier',       true),
+        ('change_operator', 'adopt',            null,             true),
+        ('change_operator', 'reset_password',   'verifier',       true),
+        ('change_operator', 'role',             null,             true),
+        ('change_operator', 'enable',           null,             true),
+        ('change_operator', 'disable',          null,             true),
+        ('change_limit',    'set',              null,             true)
+      ) r (kind, change, secret, needs_approval)
      where r.kind = wanted_kind and r.change = wanted_change
 $$;
 
@@ -113,7 +114,9 @@ begin
         (select tekil.setup_problem(f, 'unknown_field') from jsonb_object_keys(fields) f
           where f <> all (rule.required || rule.optional) limit 1),
         (select p from unnest(rule.required || rule.optional) f, tekil.setup_field_problem(f, fields -> f) p
-          where fields ? f and p is not null limit 1));
+          where fields ? f and p is not null
+            -- An earlier release may have stored a value that is out of range. It blocks no other edit.
+            and (p ->> 'problem' = 'range' and fields -> f = known -> f) is not true limit 1));
     if look.facts is not null then
         return look;
     end if;
@@ -173,7 +176,7 @@ begin
     elsif kind = 'change_provider' then
         facts := jsonb_build_object('providerId', tekil.apply_provider_change(look.object_id, change, secret));
     elsif kind = 'change_webhook' and action = 'remove' then
-        facts := jsonb_build_object('discarded', tekil.remove_webhook(look.object_id, null));
+        facts := jsonb_build_object('discarded', tekil.remove_webhook(look.object_id));
     elsif kind = 'change_webhook' and action = 'test' then
         perform tekil.send_test_event(m.merchant_id) from tekil.merchant m where m.name = look.object_id;
     elsif kind = 'change_webhook' and change ? 'eventId' then
@@ -183,9 +186,9 @@ begin
         perform tekil.retry_webhooks(m.merchant_id, null) from tekil.merchant m where m.name = look.object_id;
     elsif kind = 'change_webhook' then
         select e.* into endpoint from tekil.webhook_endpoint e join tekil.merchant m using (merchant_id) where m.name = look.object_id;
-        result := tekil.set_webhook(look.object_id, case when action <> 'rotate_secret' then coalesce(change ->> 'webhookUrl', endpoint.url) end,
+        result := tekil.set_webhook(look.object_id, coalesce(change ->> 'webhookUrl', case action when 'set' then endpoint.url end),
             coalesce((change ->> 'allowPrivate')::boolean, endpoint.allow_private, false), secret,
-            interval '1 millisecond' * coalesce((change ->> 'overlapMs')::bigint, 0), null);
+            interval '1 millisecond' * coalesce((change ->> 'overlapMs')::bigint, 0));
     elsif kind = 'change_channel' then
         perform tekil.apply_channel_change(look.object_id, change, secret);
     elsif kind = 'fund_account' then
@@ -213,7 +216,7 @@ begin
         result := tekil.change_operator(look.object_id::bigint, action, change ->> 'role');
     end if;
     return case when result = 'done' then row ('executed', null, facts)::tekil.action_run
-                when result = 'partly' then row ('executed', 'needs_superuser', facts)::tekil.action_run
+                when result = 'partly' then row ('executed', 'needs_superuser', facts || '{"keepsLoginRights":true}')::tekil.action_run
                 when exists (select from tekil.action_code c where c.code = result) then row ('failed', result, facts)::tekil.action_run
                 else row ('failed', 'not_posted', facts)::tekil.action_run end;
 end
@@ -232,6 +235,9 @@ declare
 begin
     perform tekil.lock_setup(kind, object_id);
     look := tekil.preview_setup(kind, object_id, amount_minor, change);
+    if kind = 'change_operator' and look.code = 'no_change' then -- the login's rights may still need a repair
+        look.code := null;
+    end if;
     if look.code is not null or problem is not null then
         answer := tekil.answer(coalesce(look.code, 'change_invalid'), case when look.code is null then problem else look.facts end);
         return;
@@ -247,14 +253,32 @@ $$;
 -- A setup change by the database's owner, which needs no approval. Returns an answer like that of a console function.
 create or replace function tekil.change_setup_as_owner(kind text, object_id text, amount_minor bigint, change jsonb,
     secret bytea, made_by text) returns jsonb
+    language sql
+    set search_path = pg_catalog
+as $$
+    select tekil.change_setup_as(null, kind, object_id, amount_minor, change, secret, made_by)
+$$;
+
+-- The same for a command that has its own name in the audit log, such as merchant.refunds.
+create or replace function tekil.change_setup_as(act text, kind text, object_id text, amount_minor bigint, change jsonb,
+    secret bytea, made_by text) returns jsonb
     language plpgsql
     set search_path = pg_catalog
 as $$
 declare
     done record := tekil.apply_setup_now(kind, object_id, amount_minor, change, secret, gen_random_uuid(), made_by);
+    is_repeat constant boolean := done.answer ->> 'code' = 'no_change';
 begin
-    if done.act is not null then
-        perform tekil.write_audit('owner', null, made_by, done.act, done.subject, null, done.facts);
+    if is_repeat and kind in ('change_merchant', 'change_provider') then -- it prints the same number as the first
+        done.answer := jsonb_set(done.answer, '{facts}', (
+            select jsonb_build_object(e.noun || 'Id', e.settings -> (e.noun || 'Id'))
+              from tekil.setup_entry e where e.noun = replace(kind, 'change_', '') and e.id = object_id));
+    end if;
+    -- Three commands are logged even if they change nothing.
+    if done.act is not null or is_repeat and act in ('merchant.grant', 'merchant.webhook', 'provider.settlement') then
+        perform tekil.write_audit('owner', null, made_by, coalesce(act, done.act),
+            coalesce(split_part(act, '.', 1) || ' ' || object_id, done.subject), null,
+            coalesce(done.facts, (done.answer -> 'facts') || '{"before": {}, "after": {}}'));
     end if;
     return done.answer;
 end

@@ -39,6 +39,7 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
            'inquiryGraceMs', (extract(epoch from v.inquiry_grace) * 1000)::bigint, 'notFoundFinal', v.not_found_final,
            'maxConcurrency', v.max_concurrency, 'definiteRefusals', v.definite_refusals, 'profile', v.settlement_profile,
            'cutOff', to_char(v.settlement_cut_off, 'HH24:MI'), 'zone', v.settlement_zone, 'folder', v.settlement_folder,
+           'settlementGraceMs', (extract(epoch from v.settlement_grace) * 1000)::bigint,
            'feePercent', trim_scale(v.settlement_fee_percent)::text, 'feeFixed', trim_scale(v.settlement_fee_fixed)::text,
            'secretCreatedAt', tekil.utc_text(s.set_at),
            'oldSecretExpiresAt', case when s.old_expires_at > statement_timestamp() then tekil.utc_text(s.old_expires_at) end,

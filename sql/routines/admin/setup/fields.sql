@@ -1,220 +1,144 @@
--- The fields of setup changes, their valid values, and the errors for others.
+-- Every field of the setup, declared once.
+--
+-- The checks in field_checks.sql, the options of `tekild admin` and the console's forms all follow this list, which the
+-- build copies for core/base/setup_field.h. The audit row holds the same fields, before and after. A new field needs a
+-- row here, its value in tekil.setup_entry and in its noun's apply function, and a label in the console.
 
--- What is wrong with one field's value, or null. JSON null clears a field that may be empty.
-create or replace function tekil.setup_field_problem(field text, value jsonb) returns jsonb
-    language plpgsql stable
-    set search_path = pg_catalog
-as $$
-declare
-    given text := value #>> '{}';
-    host constant text := '(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9._-]+)(:[0-9]{1,5})?';
-    address constant text := '[A-Za-z0-9_+=''-]+([.][A-Za-z0-9_+=''-]+)*@[A-Za-z0-9-]+([.][A-Za-z0-9-]+)*';
-    has_port boolean := coalesce(substring(given from '^[a-z]+://[^/?]*:([0-9]{1,5})(?:[/?]|$)')::int, 1) between 1 and 65535;
-    bounds int8range := case field
-        when 'timeoutMs' then '[100,120000]' when 'keyWindowMs' then '[1,31536000000]' when 'inquiryGraceMs' then '[0,86400000]'
-        when 'overlapMs' then '[0,2592000000]' when 'maxConcurrency' then '[1,1024]' when 'rate' then '[1,1000000]'
-        when 'ratePerMinute' then '[1,1000000]' when 'fetchEveryMs' then '[60000,86400000]' when 'apiVersion' then '[1,2]' end::int8range;
-    whole bigint := case when jsonb_typeof(value) = 'number' and given ~ '^[0-9]{1,18}$' then given::bigint end;
-    decimal_value numeric := case when jsonb_typeof(value) = 'string' and given ~ '^[0-9]{1,15}([.][0-9]{1,4})?$' then given::numeric end;
-begin
-    if given is null then
-        return case when field <> all ('{limit,rate,owner,profile,cutOff,zone,folder,feePercent,feeFixed,ratePerMinute,proxy,fetchFrom}')
-                         and field <> all ('{apiSecret,clientCertificate,ca,proxyLogin,features,publicUrl,approveAbove,dailyLimit,defaultAccountId}')
-                         and field <> all ('{paymentMethods,fallbackProvider}')
-                    then tekil.setup_problem(field, 'required') end;
-    elsif bounds is not null then
-        return case when (whole <@ bounds) is not true
-                    then tekil.setup_problem(field, 'range') || jsonb_build_object('atLeast', lower(bounds), 'atMost', upper(bounds) - 1) end;
-    end if;
-    return tekil.setup_problem(field, case
-        when field in ('refunds', 'withdrawals', 'settledOnly', 'events', 'notFoundFinal', 'sameAccount', 'allowPrivate', 'allowForeignAccount') then
-            case when jsonb_typeof(value) <> 'boolean' then 'choice' end
-        when field in ('accountId', 'defaultAccountId') then case when whole is null then 'no_account' end
-        when field = 'definiteRefusals' then
-            case when jsonb_typeof(value) <> 'array' then 'statuses'
-                 when exists (select from jsonb_array_elements(value) s
-                               where s::text !~ '^4[0-9][0-9]$' or s::text in ('408', '409', '425', '429')) then 'statuses' end
-        when jsonb_typeof(value) <> 'string' then 'choice'
-        when field = 'limit' then case when (decimal_value > 0) is not true then 'amount' end
-        when field in ('approveAbove', 'dailyLimit') then case when decimal_value is null then 'amount' end
-        when field in ('feePercent', 'feeFixed') then
-            case when decimal_value is null then 'amount'
-                 when decimal_value > case field when 'feePercent' then 100 else 10000 end then 'range' end
-        when field = 'features' then case when given = '' or not string_to_array(given, ',') <@ '{authorize,checkout,withdraw}' then 'features' end
-        when field = 'paymentMethods' then
-            case when given !~ '^[a-z0-9_]{1,40}(,[a-z0-9_]{1,40}){0,19}$'
-                      or (select count(*) <> count(distinct m) from string_to_table(given, ',') m) then 'payment_methods' end
-        when field in ('url', 'publicUrl') then
-            case when given !~ ('^https?://' || host || '(/[!-~]*)?$') or given ~ '[?#@\\]' or not has_port or length(given) > 2000 then 'url' end
-        when field = 'proxy' then case when given !~ ('^http://' || host || '/?$') or not has_port or length(given) > 300 then 'proxy' end
-        when field in ('apiSecret', 'clientCertificate', 'ca', 'proxyLogin') then case when given <> 'new' then 'choice' end
-        when field = 'providerKind' then case when not exists (select from tekil.provider_kind k where k.kind = given) then 'choice' end
-        when field = 'webhookUrl' then
-            case when given !~ ('^https?://' || host || '([/?][!-~]*)?$') or not has_port or length(given) > 2000 then 'webhook_url' end
-        when field = 'channelKind' then case when given not in ('chat', 'teams', 'discord', 'email') then 'choice' end
-        when field = 'channelUrl' then
-            case when given !~ ('^(https?|smtps?)://' || host || '$') or not has_port or length(given) > 300 then 'channel_url' end
-        when field = 'mailFrom' then case when given !~ ('^' || address || '$') or length(given) > 254 then 'mail_address' end
-        when field = 'mailTo' then
-            case when given !~ ('^' || address || '( *, *' || address || ')*$') or given ~ '[^,]{255}'
-                      or cardinality(string_to_array(given, ',')) > 20 then 'mail_addresses' end
-        when field = 'capability' then case when given not in ('idempotent,inquiry', 'idempotent', 'inquiry', 'none') then 'choice' end
-        when field in ('feesPaidBy', 'payoutsTo') then case when given not in ('operator', 'merchant') then 'choice' end
-        when field = 'otherTraffic' then case when given not in ('none', 'expected') then 'choice' end
-        when field = 'accountKind' then case when given not in ('customer', 'merchant') then 'choice' end
-        when field = 'role' then case when not exists (select from tekil.operator_role r where r.role = given) then 'choice' end
-        when field = 'currency' then case when not exists (select from tekil.currency c where c.code = given) then 'currency' end
-        when field in ('provider', 'grantedProvider', 'fallbackProvider') then
-            case when not exists (select from tekil.provider v where v.name = given) then 'no_provider' end
-        when field = 'profile' then case when not exists (select from tekil.settlement_profile p where p.name = given) then 'no_profile' end
-        when field = 'owner' then case when tekil.text_problem(given, 200, true) is not null or given ~ '[\t\r\n]' then 'text' end
-        when field = 'customerId' then case when length(given) not between 1 and 128 then 'no_customer' end
-        when field = 'eventId' then case when length(given) > 200 then 'no_event' end
-        when field = 'cutOff' then case when given !~ '^([01][0-9]|2[0-3]):[0-5][0-9]$' then 'time' end
-        when field in ('fetchFrom', 'from', 'to') then case when tekil.setup_date(given) is null then 'date' end
-        when field = 'zone' then case when not exists (select from pg_timezone_names z where z.name = given) then 'zone' end
-        when field = 'folder' then case when given !~ '^/[^[:cntrl:]]*$' or length(given) > 4000 then 'folder' end
-        else 'unknown_field' end);
-end
-$$;
+-- Each row has the noun and the field's name, and then:
+--   type      how the value is checked; a ? allows null, which clears the setting
+--   allowed   the choices, or the lowest and the highest number; durations are in milliseconds
+--   changes   the changes of tekil.setup_rule that take the field; a ! marks those that require it
+--   form      the group that forms and commands show it in, in the order of this list
+--   flag      its option in `tekild admin`, which errors name too
+--   help      the option's text; null if its command declares the option itself
+create or replace view tekil.setup_field as
+select f.noun, f.field, rtrim(f.type, '?') as type, f.type like '%?' as may_be_null,
+       string_to_array(f.allowed, ' ') as allowed, string_to_array(f.changes, ' ') as changes, f.form, f.flag,
+       row_number() over () as place
+  from (values
+    ('merchant', 'provider', 'provider', null, 'add! set', 'main', '--provider',
+     'The provider to use if a request names none'),
+    ('merchant', 'fallbackProvider', 'provider?', null, 'set', 'main', '--fallback-provider',
+     'Takes checkouts while the default provider''s circuit breaker is open; or none'),
+    ('merchant', 'defaultAccountId', 'account?', null, 'add set', 'main', '--default-account',
+     'The account to debit if a request names no other, or none; card payments need none'),
+    ('merchant', 'accountId', 'account', null, 'grant! revoke_grant!', 'main', '--account',
+     'The account''s number'),
+    ('merchant', 'allowForeignAccount', 'flag', null, 'add set grant', 'main', '--allow-foreign-account',
+     'Accepts another merchant''s account or wallet'),
+    ('merchant', 'limit', 'amount?', null, 'add set', 'main', '--limit',
+     'The largest payment, in major units, or none'),
+    ('merchant', 'rate', 'whole?', '1 1000000', 'add set', 'main', '--rate',
+     'The most requests per second, or none'),
+    ('merchant', 'refunds', 'flag', null, 'add set', 'main', '--refunds,!--no-refunds',
+     'Allows or forbids refunds through the API'),
+    ('merchant', 'withdrawals', 'flag', null, 'add set', 'main', '--withdrawals,!--no-withdrawals',
+     'Allows or forbids withdrawals through the API'),
+    ('merchant', 'settledOnly', 'flag', null, 'add set', 'main', '--settled-only,!--no-settled-only',
+     'Card money can be withdrawn only once the provider has made it available'),
+    ('merchant', 'approveAbove', 'decimal?', null, 'add set', 'main', '--approve-above',
+     'A larger withdrawal needs approval: major units, or none'),
+    ('merchant', 'dailyLimit', 'decimal?', null, 'add set', 'main', '--daily-limit',
+     'The most that is withdrawn without approval in 24 hours; none: the same as --approve-above'),
+    ('merchant', 'apiVersion', 'whole', '1 2', 'set', 'main', '--api-version',
+     'The version of the merchant API: 1 or 2'),
+    ('merchant', 'events', 'on_off', null, 'set', 'main', '--events',
+     'Keeps events for GET /events even without a webhook'),
+    ('merchant', 'grantedProvider', 'provider', null, 'grant_provider! revoke_provider!', 'main', '--provider',
+     'The provider''s name'),
+    ('merchant', 'overlapMs', 'duration', '0 2592000000', 'rotate_key! rotate_read_key!', 'main', '--overlap',
+     'How long earlier keys still work; 0 revokes them now'),
+    ('merchant', 'customerId', 'customer_id', null, 'erase_customer!', 'main', '--customer', null),
 
--- The facts of a change_invalid refusal: the field to mark, and what is wrong with it. The field `name` is the object's id.
-create or replace function tekil.setup_problem(field text, problem text) returns jsonb
-    language sql stable
-    set search_path = pg_catalog
-as $$
-    select jsonb_build_object('field', left(field, 100), 'problem', t.problem, 'message', t.message)
-      from tekil.setup_problem_text t where t.problem = setup_problem.problem
-$$;
+    ('provider', 'providerKind', 'provider_kind', null, 'add', 'address', '--kind',
+     'The provider''s protocol; internal spends wallets and makes no call'),
+    ('provider', 'url', 'url', null, 'add set', 'address', '--url',
+     'The base URL; use https:// in production. Stripe and iyzico default to their live API'),
+    ('provider', 'sameAccount', 'flag', null, 'set', 'address', '--same-account',
+     'The new URL or credentials lead to the same provider account. Without this, open payments are never re-sent'),
+    ('provider', 'capability', 'choice', 'none inquiry idempotent idempotent,inquiry', 'add set', 'calls',
+     '--capability', 'Whether a generic provider supports idempotency keys and status inquiries'),
+    ('provider', 'features', 'features?', null, 'add set', 'calls', '--features',
+     'All of a generic provider''s optional calls: authorize,checkout,withdraw; or none'),
+    ('provider', 'paymentMethods', 'payment_methods?', null, 'add set', 'calls', '--payment-methods',
+     'All methods of a Stripe checkout: up to 20, such as card,ideal; or none for cards only'),
+    ('provider', 'publicUrl', 'url?', null, 'add set', 'calls', '--public-url',
+     'Where customers reach this engine after an iyzico checkout; or none'),
+    ('provider', 'timeoutMs', 'duration', '100 120000', 'add set', 'calls', '--timeout',
+     'How long to wait for a response; at first 5s, or 30s for Stripe and iyzico'),
+    ('provider', 'keyWindowMs', 'duration', '1 31536000000', 'add set', 'calls', '--key-window',
+     'How long the provider keeps an idempotency key; at first 24h'),
+    ('provider', 'inquiryGraceMs', 'duration', '0 86400000', 'add set', 'calls', '--inquiry-grace',
+     'How long a charge may take to appear in status inquiries; at first 30s'),
+    ('provider', 'notFoundFinal', 'flag', null, 'add set', 'calls', '--not-found-final,!--no-not-found-final',
+     'Whether "not found" after that time proves that nothing was charged'),
+    ('provider', 'maxConcurrency', 'whole', '1 1024', 'add set', 'limits', '--max-concurrency',
+     'Simultaneous calls per engine'),
+    ('provider', 'rate', 'whole?', '1 1000000', 'add set', 'limits', '--rate',
+     'The most calls per second from each engine, or none'),
+    ('provider', 'ratePerMinute', 'whole?', '1 1000000', 'add set', 'limits', '--rate-per-minute',
+     'The same per minute'),
+    ('provider', 'definiteRefusals', 'statuses', null, 'add set', 'limits', '--definite-refusals',
+     'HTTP statuses that prove that a first attempt charged nothing, such as 400,422; or none'),
+    ('provider', 'feesPaidBy', 'choice', 'operator merchant', 'add set', 'owners', '--fees-paid-by',
+     'Who bears its fees; at first the operator'),
+    ('provider', 'payoutsTo', 'choice', 'operator merchant', 'add set', 'owners', '--payouts-to',
+     'Whose bank account it pays; at first the operator''s'),
+    ('provider', 'otherTraffic', 'choice', 'none expected', 'set', 'owners', '--other-traffic',
+     'Whether other systems use its account; at first none'),
+    ('provider', 'fetchFrom', 'date?', null, 'set', 'fetch', '--fetch-from',
+     'Fetches settlement data from Stripe or iyzico, starting with this day, such as 2026-03-05; or none'),
+    ('provider', 'fetchEveryMs', 'duration', '60000 86400000', 'set', 'fetch', '--fetch-every',
+     'How often to fetch, from 1m to 24h; at first 1h'),
+    ('provider', 'from', 'date', null, 'refetch!', 'main', '--from',
+     'The first day, such as 2026-03-05'),
+    ('provider', 'to', 'date', null, 'refetch!', 'main', '--to',
+     'The last day'),
+    ('provider', 'apiSecret', 'credential?', null, 'add set', 'access', '--secret-file',
+     'A file with the API secret; for iyzico, the API key and the secret key on two lines'),
+    ('provider', 'clientCertificate', 'credential?', null, 'add set', 'access', '--client-certificate',
+     'A PEM file with the TLS client certificate and its chain, or none'),
+    ('provider', 'ca', 'credential?', null, 'add set', 'access', '--ca-file',
+     'A PEM file with the CA to trust instead of the system''s, or none'),
+    ('provider', 'proxy', 'proxy?', null, 'add set', 'access', '--proxy',
+     'A proxy that supports CONNECT, as http://host:port, or none'),
+    ('provider', 'proxyLogin', 'credential?', null, 'add set', 'access', '--proxy-login-file',
+     'A file with user:password for the proxy, or none'),
+    ('provider', 'profile', 'profile?', null, 'set', 'settlement', '--profile',
+     'A profile''s name, or a TOML file'),
+    ('provider', 'cutOff', 'time?', null, 'set', 'settlement', '--cut-off',
+     'Start of the business day, such as 23:00; a time from noon on starts the next day'),
+    ('provider', 'zone', 'zone?', null, 'set', 'settlement', '--zone',
+     'The time zone of the cut-off, such as Europe/Istanbul'),
+    ('provider', 'folder', 'folder?', null, 'set', 'settlement', '--folder',
+     'A folder on the engine''s host, one per provider. Its files are imported, then moved to done or refused'),
+    ('provider', 'settlementGraceMs', 'duration', '0 31536000000', 'set', 'settlement', '--grace',
+     'Allowed clock difference and booking delay, such as 1m'),
+    ('provider', 'feePercent', 'decimal?', '0 100', 'set', 'settlement', '--fee', null),
+    ('provider', 'feeFixed', 'decimal?', '0 10000', 'set', 'settlement', '--fee', null),
+    ('provider', 'overlapMs', 'duration', '0 2592000000', 'rotate_secret!', 'main', '--overlap',
+     'How long the previous secret is still accepted'),
 
--- The problems that a setup change can have. The command line prints the message; the console translates the code.
-create or replace view tekil.setup_problem_text as
-select * from (values
-    ('required', 'a value is required'),
-    ('unknown_field', 'this change has no such field'),
-    ('choice', 'this is not one of the allowed values'),
-    ('range', 'the value is out of range'),
-    ('amount', 'enter a positive number with at most 4 decimals'),
-    ('text', 'use 1 to 200 characters, without control characters'),
-    ('name', 'use 1 to 63 of a-z, 0-9, _ and -, starting with a letter or a digit'),
-    ('login', 'use 1 to 63 of a-z, 0-9, _ and ., starting with a letter; names of the system are reserved'),
-    ('taken', 'this name is already in use'),
-    ('url', 'use http://host:port/path or https://host/path, without credentials or a query'),
-    ('proxy', 'use http://host:port, without credentials or a path'),
-    ('not_for_kind', 'a provider of this kind does not have this setting'),
-    ('features', 'list authorize, checkout or withdraw, separated by commas'),
-    ('payment_methods', 'list 1 to 20 different names of up to 40 of a-z, 0-9 and _, such as card,ideal,sepa_debit'),
-    ('webhook_url', 'use an http:// or https:// URL of at most 2000 ASCII characters, without credentials'),
-    ('private_address', 'this is a private address; allow private addresses if that is intended'),
-    ('channel_url', 'use https://host/path for chat, or smtp://host:port or smtps://host:port for e-mail, without credentials'),
-    ('chat_url', 'a chat channel needs an https:// URL'),
-    ('smtp_url', 'an e-mail channel needs smtp://host:port or smtps://host:port'),
-    ('plain_text', 'plain text is allowed only on loopback; use https://'),
-    ('not_for_chat', 'a chat channel does not have this setting'),
-    ('mail_address', 'enter one ASCII e-mail address without a display name, such as tekil@example.com'),
-    ('mail_addresses', 'list 1 to 20 ASCII e-mail addresses without display names, separated by commas'),
-    ('statuses', 'list HTTP statuses from 400 to 499, except 408, 409, 425 and 429'),
-    ('time', 'enter a time of day such as 23:00'),
-    ('date', 'enter a date such as 2026-03-05 that is not in the future'),
-    ('fetch_off', 'fetching is off for this provider; set its start date first'),
-    ('fetch_period', 'the period must not begin before the start date of fetching, or end before it begins'),
-    ('zone', 'enter a time zone such as Europe/Istanbul'),
-    ('folder', 'enter an absolute path that no other provider uses'),
-    ('currency', 'enter an ISO 4217 currency code such as TRY'),
-    ('no_account', 'there is no open customer or merchant account with this number'),
-    ('foreign_account', 'this is another merchant''s account or wallet; check the number, or add --allow-foreign-account'),
-    ('default_account', 'this is the merchant''s default account; choose another default account, or none, first'),
-    ('in_use', 'this is the default or collection account of an enabled merchant'),
-    ('not_empty', 'the account still has a balance, a debt, a reservation or an open refund'),
-    ('open_stages', 'an open authorization or checkout will credit this account; capture or cancel it first'),
-    ('no_provider', 'there is no provider with this name'),
-    ('default_provider', 'this is the merchant''s default provider; choose another default provider first'),
-    ('same_provider', 'the default provider and the fallback provider must differ'),
-    ('no_checkout', 'a fallback provider must offer checkouts'),
-    ('is_fallback', 'this is a merchant''s fallback provider, so it needs checkouts; remove that fallback first'),
-    ('internal_provider', 'every merchant may use an internal provider, so it needs no grant'),
-    ('shared_provider', 'every merchant may use this provider until it is granted to one; grant it to its owner instead'),
-    ('one_merchant', 'payouts can go to a merchant only if exactly one merchant may use this provider'),
-    ('pays_merchant', 'this provider pays out to its one merchant; have it pay out to the operator first'),
-    ('no_customer', 'this merchant has no payment or wallet with exactly this customer id'),
-    ('open_payment', 'this customer has a payment that is still Processing or Unknown'),
-    ('open_withdrawal', 'this customer has a withdrawal that is still Processing or Unknown'),
-    ('open_refund', 'this customer has a refund that is still Processing or Unknown'),
-    ('open_request', 'an approval request about this customer''s payment or wallet is still open'),
-    ('open_debt', 'this customer''s wallet has a debt'),
-    ('held_money', 'an open case holds money in this customer''s wallet'),
-    ('open_dispute', 'this customer has a dispute that is still open'),
-    ('open_case', 'this customer has a case that is open or awaits a refund'),
-    ('no_profile', 'there is no settlement profile with this name'),
-    ('no_event', 'this merchant has no such event in the last 30 days'),
-    ('no_old_key', 'no previous API key is still valid'),
-    ('no_webhook', 'this merchant has no webhook'),
-    ('has_webhook', 'this merchant already has a webhook'),
-    ('no_login', 'PostgreSQL has no login with this name'),
-    ('privileged_login', 'this login has administrative rights or belongs to a service'),
-    ('external_login', 'Tekil does not manage the password of this login; ask your database administrator'),
-    ('secret', 'the key, password or secret is missing or malformed')) p (problem, message);
+    ('webhook', 'webhookUrl', 'webhook_url', null, 'add! set rotate_secret', 'address', '--url',
+     'The endpoint; it receives the events created from now on'),
+    ('webhook', 'allowPrivate', 'flag', null, 'add set rotate_secret', 'address', '--allow-private',
+     'Allows loopback and private addresses'),
+    ('webhook', 'warnedOfLocalhost', 'flag', null, 'add set rotate_secret', null, null, null),
+    ('webhook', 'overlapMs', 'duration', '0 2592000000', 'rotate_secret!', 'main', '--overlap',
+     'How long the earlier secret still signs; 0 revokes it now'),
+    ('webhook', 'eventId', 'event_id', null, 'resend', null, '--event', null),
 
--- What is wrong with the secret that comes with a change, or null. API keys arrive as SHA-256, passwords as SCRAM verifiers.
--- Credentials arrive encrypted, one for each field that the change marks as new.
-create or replace function tekil.setup_secret_problem(kind text, change jsonb, secret bytea) returns jsonb
-    language sql stable
-    set search_path = pg_catalog
-as $$
-    select tekil.setup_problem('secret', 'secret')
-      from tekil.setup_rule(kind, change ->> 'change') r
-     where case r.secret
-           when 'key_hash' then length(setup_secret_problem.secret) = 32
-               and not exists (select from tekil.merchant m where m.api_key_hash = setup_secret_problem.secret)
-               and not exists (select from tekil.merchant_old_key k where k.api_key_hash = setup_secret_problem.secret)
-               and not exists (select from tekil.merchant_read_key k where k.api_key_hash = setup_secret_problem.secret)
-           when 'event_secret' then length(setup_secret_problem.secret)
-               - case when tekil.sealed_for(setup_secret_problem.secret) is null then 0 else 88 end between 16 and 1024
-           when 'credentials' then not exists (
-               select from tekil.credentials_of(setup_secret_problem.secret) c
-                 full join (select n from unnest('{apiSecret,clientCertificate,ca,proxyLogin}'::text[]) n where change ->> n = 'new') f (name)
-                      using (name)
-                where c.value is null or f.name is null or length(c.value) not between 1 and 66000
-                   or c.name <> 'ca' and tekil.sealed_for(c.value) is null)
-           when 'webhook_secret' then length(setup_secret_problem.secret)
-               - case when tekil.sealed_for(setup_secret_problem.secret) is null then 0 else 88 end between 24 and 64
-           when 'channel_secret' then case when setup_secret_problem.secret is null then coalesce(change ->> 'channelKind', 'email') = 'email'
-               else tekil.sealed_for(setup_secret_problem.secret) is not null and length(setup_secret_problem.secret) <= 2100 end
-           when 'verifier' then encode(setup_secret_problem.secret, 'escape')
-               ~ '^SCRAM-SHA-256\$[0-9]{4,7}:[A-Za-z0-9+/]{22}==\$[A-Za-z0-9+/]{43}=:[A-Za-z0-9+/]{43}=$'
-           else setup_secret_problem.secret is null end is not true
-$$;
+    ('channel', 'channelKind', 'choice', 'chat teams discord email', 'add!', 'main', '--kind', null),
+    ('channel', 'channelUrl', 'channel_url', null, 'add!', 'main', '--url', null),
+    ('channel', 'mailFrom', 'mail_address', null, 'add', 'main', '--from', null),
+    ('channel', 'mailTo', 'mail_addresses', null, 'add', 'main', '--to', null),
+    ('channel', 'allowPrivate', 'flag', null, 'add', 'main', '--allow-private', null),
 
--- The day that a setup field names as YYYY-MM-DD. Null unless it lies between 2000 and today in Istanbul, the easternmost zone
--- of a provider that Tekil fetches from.
-create or replace function tekil.setup_date(given text) returns date
-    language plpgsql stable
-    set search_path = pg_catalog
-as $$
-begin
-    if given !~ '^20[0-9]{2}-[0-9]{2}-[0-9]{2}$' then
-        return null;
-    end if;
-    return case when given::date <= (statement_timestamp() at time zone 'Europe/Istanbul')::date then given::date end;
-exception when datetime_field_overflow then
-    return null;
-end
-$$;
+    ('account', 'currency', 'currency', null, 'open!', 'main', '--currency', null),
+    ('account', 'accountKind', 'choice', 'customer merchant', 'open!', 'main', '--kind', null),
+    ('account', 'owner', 'name?', null, 'open set', 'main', '--owner',
+     'The account holder''s name'),
 
--- The credentials that come with a provider change: a JSON object of hex strings. Anything else gives a row without a value.
-create or replace function tekil.credentials_of(secret bytea) returns table (name text, value bytea)
-    language plpgsql stable strict rows 2
-    set search_path = pg_catalog
-as $$
-begin
-    return query select c.key, decode(c.value, 'hex') from jsonb_each_text(convert_from(secret, 'UTF8')::jsonb) c;
-exception when data_exception then
-    return query select '', null::bytea;
-end
-$$;
-
--- The public key that a secret is encrypted for; null if it is not encrypted. The format is that of core/base/sealed_box.h.
-create or replace function tekil.sealed_for(secret bytea) returns bytea
-    language sql immutable parallel safe
-    return case when substr(secret, 1, 8) = '\x007365616c656431'::bytea and length(secret) > 88 then substr(secret, 9, 32) end;
-grant execute on function tekil.sealed_for(bytea) to tekil_engine;
+    ('operator', 'role', 'choice', 'support operations finance auditor admin', 'add! adopt! role!', 'main', '--role',
+     'The operator''s role')
+) f (noun, field, type, allowed, changes, form, flag, help);

@@ -40,6 +40,10 @@ begin
     if is_foreign is not true then
         fields := fields - 'allowForeignAccount';
     end if;
+    if change = 'grant' and exists (select from tekil.doubtful_grant d
+                                     where d.merchant_id = (known ->> 'merchantId')::bigint and d.account_id = account) then
+        is_granted := false; -- granting it again confirms it
+    end if;
     before := known || jsonb_build_object('accountId', case when is_granted then account end,
         'grantedProvider', case when known -> 'providers' ? provider.name then provider.name end,
         'apiKey', case when known ->> 'keyCreatedAt' is null then 'revoked' else 'active' end,
@@ -136,25 +140,6 @@ begin
 end
 $$;
 
--- Lets a merchant ask for refunds itself, or no longer; told in the audit log where that changes something. Null: there is
--- no such merchant.
-create or replace function tekil.allow_refunds(merchant_name text, allowed boolean, by text) returns bigint
-    language plpgsql
-    set search_path = pg_catalog
-as $$
-declare
-    known tekil.merchant;
-begin
-    select * into known from tekil.merchant m where m.name = merchant_name for no key update;
-    if known.refunds_allowed is distinct from allowed and known.merchant_id is not null then
-        update tekil.merchant m set refunds_allowed = allowed where m.merchant_id = known.merchant_id;
-        perform tekil.write_audit('owner', null, by, 'merchant.refunds', 'merchant ' || merchant_name, null,
-                    jsonb_build_object('allowed', allowed));
-    end if;
-    return known.merchant_id;
-end
-$$;
-
 -- What speaks against granting an account to a merchant (null: a new one). No kind if nothing does, or if it has the grant already.
 --   foreign: another merchant's collection account, wallet or merchant account, which needs an override
 --   shared:  a customer's account that another merchant can debit too, which gets a warning
@@ -176,27 +161,37 @@ as $$
 $$;
 
 -- Checks a change of a merchant's webhook. A URL's query may hold a token, so `after` shows only its digest.
-create or replace function tekil.webhook_change(change text, fields jsonb, known jsonb, out problem jsonb, out before jsonb,
-    out after jsonb)
+create or replace function tekil.webhook_change(change text, fields jsonb, known jsonb, out problem jsonb,
+    out before jsonb, out after jsonb)
     language plpgsql stable
     set search_path = pg_catalog
 as $$
 declare
-    merged jsonb := coalesce(known, '{}') || fields;
-    url text := fields ->> 'webhookUrl';
+    merged constant jsonb := coalesce(known, '{}') || fields;
+    url constant text := fields ->> 'webhookUrl';
+    sets_address constant boolean := change = 'set' or fields ?| '{webhookUrl,allowPrivate}';
 begin
     problem := case
         when change = 'add' and known is not null then tekil.setup_problem('name', 'has_webhook')
         when change <> 'add' and known is null then tekil.setup_problem('name', 'no_webhook')
         when fields ? 'eventId' and (select tekil.find_event(m.merchant_id, fields ->> 'eventId') from tekil.merchant m
-                                      where m.name = known ->> 'name') is null then tekil.setup_problem('eventId', 'no_event')
-        when change in ('add', 'set') and merged -> 'allowPrivate' is distinct from 'true' and tekil.is_private_url(merged ->> 'webhookUrl')
-            then tekil.setup_problem('webhookUrl', 'private_address') end;
+                                      where m.name = known ->> 'name') is null
+        then tekil.setup_problem('eventId', 'no_event')
+        -- The command line accepts a name that may resolve to a private address, and warns instead.
+        when fields -> 'warnedOfLocalhost' = 'true' and url ~* '^https?://localhost([:/?]|$)' then null
+        when sets_address and merged -> 'allowPrivate' is distinct from 'true'
+         and tekil.is_private_url(merged ->> 'webhookUrl')
+        then tekil.setup_problem('webhookUrl', 'private_address') end;
+
     before := known - 'connection' || '{"secret":"active"}';
     after := case when change = 'remove' then '{"webhookUrl":null}'
                   when change = 'test' then '{"connection":"waiting"}'
                   when change = 'resend' then fields || '{"delivery":"waiting"}'
-                  when change = 'set' then fields else fields || '{"secret":"new"}' end;
+                  when change in ('set', 'enable') then fields
+                  else fields || '{"secret":"new"}' end - 'warnedOfLocalhost';
+    if sets_address and known -> 'disabled' = 'true' then -- setting the address enables it again
+        after := after || '{"disabled":false}';
+    end if;
     if url like '%?%' then
         after := after || jsonb_build_object('webhookUrl',
             split_part(url, '?', 1) || '?…' || left(encode(sha256(convert_to(url, 'UTF8')), 'hex'), 4));

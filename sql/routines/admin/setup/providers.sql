@@ -13,7 +13,8 @@ declare
 begin
     -- A kind with an adapter of its own implies its capability, and none of them guarantees that "not found" is final.
     select min(f.key) into foreign_field from jsonb_each(fields) f
-     where case when kind.kind = 'internal' then f.key not in ('providerKind', 'disabled') and f.value not in ('null', 'false', '[]')
+     where case when kind.kind = 'internal' and change = 'add' and f.key in ('timeoutMs', 'keyWindowMs', 'inquiryGraceMs') then false
+                when kind.kind = 'internal' and f.key <> 'capability' then f.key not in ('providerKind', 'disabled') and f.value not in ('null', 'false', '[]')
                 when f.key = 'capability' then f.value #>> '{}' <> kind.capability
                 when f.key in ('fetchFrom', 'fetchEveryMs') then kind.kind not in ('stripe', 'iyzico')
                 when f.key = 'features' then kind.kind <> 'generic' and f.value <> 'null'
@@ -24,6 +25,8 @@ begin
         merged := fields;
     end if;
     problem := case
+        when foreign_field = 'capability'
+            then tekil.setup_problem(foreign_field, 'not_for_kind') || jsonb_build_object('implied', kind.capability)
         when foreign_field is not null then tekil.setup_problem(foreign_field, 'not_for_kind')
         when kind.kind = 'internal' and change in ('test', 'rotate_secret') then tekil.setup_problem('name', 'not_for_kind')
         when change in ('fetch', 'refetch') and known ->> 'fetchFrom' is null
@@ -123,6 +126,7 @@ begin
            not_found_final = (wanted ->> 'notFoundFinal')::boolean, max_concurrency = (wanted ->> 'maxConcurrency')::int,
            definite_refusals = array(select s::int from jsonb_array_elements_text(wanted -> 'definiteRefusals') s),
            settlement_profile = wanted ->> 'profile', settlement_cut_off = (wanted ->> 'cutOff')::time,
+           settlement_grace = make_interval(secs => (wanted ->> 'settlementGraceMs')::bigint / 1000.0),
            settlement_zone = wanted ->> 'zone', settlement_folder = wanted ->> 'folder',
            settlement_fee_percent = (wanted ->> 'feePercent')::numeric, settlement_fee_fixed = (wanted ->> 'feeFixed')::numeric
      where v.provider_id = id;
@@ -175,35 +179,6 @@ as $$
     select provider, tekil.sole_merchant(provider) where change ->> 'payoutsTo' = 'merchant' and tekil.provider_is_shared(provider);
     select tekil.queue_merchant_payouts(provider, null) where change ->> 'payoutsTo' = 'merchant';
     select tekil.adopt_other_traffic(provider) where change ->> 'otherTraffic' = 'expected';
-$$;
-
--- Says how a provider's files are read, when its day begins and where they are put; told in the audit log. Null: there is no
--- such provider.
-create or replace function tekil.set_provider_settlement(provider_name text, profile text, cut_off time, zone text, folder text,
-                                                         grace interval, fee_percent numeric, fee_fixed numeric, by text)
-    returns bigint
-    language plpgsql
-    set search_path = pg_catalog
-as $$
-declare
-    known bigint;
-begin
-    perform clock_timestamp() at time zone zone; -- an unknown zone fails here
-    if exists (select from tekil.provider v where v.name = provider_name and v.kind = 'internal') then
-        raise exception 'an internal provider has no settlement' using errcode = 'P0001';
-    end if;
-    update tekil.provider v
-       set settlement_profile = profile, settlement_cut_off = cut_off, settlement_zone = zone, settlement_folder = folder,
-           settlement_grace = coalesce(grace, v.settlement_grace), settlement_fee_percent = fee_percent,
-           settlement_fee_fixed = fee_fixed
-     where v.name = provider_name returning v.provider_id into known;
-    if known is not null then
-        perform tekil.write_audit('owner', null, by, 'provider.settlement', 'provider ' || provider_name, null,
-                    jsonb_strip_nulls(jsonb_build_object('profile', profile, 'cutOff', to_char(cut_off, 'HH24:MI'),
-                        'zone', zone, 'folder', folder, 'grace', grace::text, 'feePercent', fee_percent::text, 'feeFixed', fee_fixed::text)));
-    end if;
-    return known;
-end
 $$;
 
 -- Whether a change of a provider's settings may lead to another account at the provider.

@@ -127,9 +127,7 @@ private Q_SLOTS:
     void anotherMerchantsCustomerWithTheSameIdStays()
     {
         ErasureDesk desk("apart");
-        must(payments::addMerchant(
-            desk.owner,
-            {.name = "kiosk", .defaultAccountId = desk.account, .provider = "bank", .limit = {}, .ratePerSecond = {}}));
+        insertMerchant(desk.owner, {.name = "kiosk", .defaultAccountId = desk.account, .provider = "bank"});
         desk.sql("select tekil.open_wallet(2, 'W', gen_random_uuid(), 1::smallint, sha256(''), 'TRY', '" + kCustomer
                  + "', null)");
         QCOMPARE(desk.asOwner({"change_merchant", "kiosk", kErase.fields}), "done"s);

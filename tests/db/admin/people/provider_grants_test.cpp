@@ -16,12 +16,10 @@ public:
     explicit GrantsDesk(const std::string& prefix) : SetupDesk(prefix)
     {
         for (const char* name : {"theirs", "spare"})
-            must(providers::addProvider(owner, {.name = name, .url = "http://127.0.0.1:1"}));
-        must(providers::addProvider(
-            owner, {.name = "wallets", .url = {}, .canIdempotent = true, .canInquiry = true, .kind = "internal"}));
-        must(payments::addMerchant(
-            owner,
-            {.name = "kiosk", .defaultAccountId = account, .provider = "theirs", .limit = {}, .ratePerSecond = {}}));
+            insertProvider(owner, {.name = name, .url = "http://127.0.0.1:1"});
+        insertProvider(owner,
+                       {.name = "wallets", .url = {}, .canIdempotent = true, .canInquiry = true, .kind = "internal"});
+        insertMerchant(owner, {.name = "kiosk", .defaultAccountId = account, .provider = "theirs"});
     }
     std::string usableBy(const std::string& name) const
     {

@@ -7,10 +7,7 @@ CardShop::CardShop(Treasury& treasury, const std::string& kind, const std::strin
       provider(sharedProvider.empty() ? addProvider(name, kind) : sharedProvider)
 {
     books.sql("update tekil.ledger_calendar set time_zone = 'UTC'");
-    id = must(payments::addMerchant(
-                  books.owner,
-                  {.name = name, .defaultAccountId = {}, .provider = provider, .limit = {}, .ratePerSecond = {}}))
-             .id;
+    id = insertMerchant(books.owner, {.name = name, .defaultAccountId = {}, .provider = provider});
     set("merchant", name, R"("refunds":true,"withdrawals":true)");
     collection = books.sql("select tekil.collection_account(" + std::to_string(id) + ", 'TRY')");
     wallet = std::to_string(openCustomerAccount(books.owner, "TRY"));

@@ -1,5 +1,5 @@
 // A queue table is usually analyzed while it is empty. A backlog that builds up afterwards must not be read whole.
-#include "core/payments/outbox/webhook_endpoints.h"
+#include "core/admin/setup/webhooks.h"
 #include "core/payments/outbox/webhook_sender.h"
 #include "tests/db/payments/messages/outbox.h"
 #include "tests/support/database_reuse.h"
@@ -66,8 +66,7 @@ private Q_SLOTS:
     {
         Outbox outbox;
         const WebhookReceiver receiver;
-        must(
-            messages::setWebhook(outbox.owner, {.merchant = "shop", .url = receiver.url(), .allowPrivate = true}, "t"));
+        must(setup::setWebhook(outbox.owner, {.merchant = "shop", .url = receiver.url(), .allowPrivate = true}, "t"));
         buildBacklog(outbox, "webhook_delivery", "id, 2, 999, '', '', 'pending', 0, now(), null, null, now()");
         outbox.complete();
         outbox.drain();

@@ -1,5 +1,5 @@
 // Webhook delivery against loopback endpoints: retries, order, isolation, secrets and the address guard.
-#include "core/payments/outbox/webhook_endpoints.h"
+#include "core/admin/setup/webhooks.h"
 #include "core/payments/outbox/webhook_sender.h"
 #include "core/payments/outbox/webhook_signature.h"
 #include "tests/db/payments/messages/outbox.h"
@@ -20,17 +20,12 @@ struct Webhooks : Outbox {
 
     std::string set(const std::string& url, bool allowPrivate = true, const std::string& name = "shop")
     {
-        return must(messages::setWebhook(owner, {.merchant = name, .url = url, .allowPrivate = allowPrivate}, "test"));
+        return must(setup::setWebhook(owner, {.merchant = name, .url = url, .allowPrivate = allowPrivate}, "test"));
     }
     // Later payments are this merchant's.
     void switchToNewMerchant(const std::string& name)
     {
-        merchant = must(payments::addMerchant(owner, {.name = name,
-                                                      .defaultAccountId = account,
-                                                      .provider = "bank",
-                                                      .limit = {},
-                                                      .ratePerSecond = {}}))
-                       .id;
+        merchant = insertMerchant(owner, {.name = name, .defaultAccountId = account, .provider = "bank"});
     }
     template <class Done>
     bool sendUntil(Done done)
@@ -207,7 +202,7 @@ private Q_SLOTS:
         QVERIFY(hooks.sendUntilAttempts(1));
         hooks.complete();
         hooks.drain();
-        must(messages::setWebhook(hooks.owner, {.merchant = "shop"}, "test")); // only a new secret
+        must(setup::setWebhook(hooks.owner, {.merchant = "shop"}, "test")); // only a new secret
         must(hooks.sender.step(hooks.connection));
         QCOMPARE(hooks.sql("select string_agg(state || ' ' || tries, ', ' order by tries) from console.message where "
                            "last_error ~ '410'"),
@@ -215,7 +210,7 @@ private Q_SLOTS:
         QCOMPARE(hooks.sql(alarms), "webhook_disabled shop");
 
         receiver.respondWith(200);
-        must(messages::setWebhook(hooks.owner, {.merchant = "shop", .keepSecret = true}, "test"));
+        must(setup::setWebhook(hooks.owner, {.merchant = "shop", .keepSecret = true}, "test"));
         QCOMPARE(hooks.count("webhook_delivery where retry_until is not null"), "0");
         QVERIFY(hooks.sendAll());
         QCOMPARE(receiver.count(), std::size_t{3});
@@ -345,13 +340,13 @@ private Q_SLOTS:
             return hooks.sendAll() ? receiver.received().back() : ReceivedWebhook{};
         };
         const std::string first = hooks.set(receiver.url());
-        const std::string second = must(messages::setWebhook(hooks.owner, {.merchant = "shop"}, "test"));
+        const std::string second = must(setup::setWebhook(hooks.owner, {.merchant = "shop"}, "test"));
         ReceivedWebhook webhook = deliverOne();
         QCOMPARE(webhook.signature, signatureOf(webhook, second) + " " + signatureOf(webhook, first));
         hooks.sql("update tekil.webhook_secret set expires_at = expires_at - interval '24 hours'");
         webhook = deliverOne();
         QCOMPARE(webhook.signature, signatureOf(webhook, second));
-        const std::string third = must(messages::setWebhook(hooks.owner, {.merchant = "shop", .overlap = 0s}, "test"));
+        const std::string third = must(setup::setWebhook(hooks.owner, {.merchant = "shop", .overlap = 0s}, "test"));
         webhook = deliverOne();
         QCOMPARE(webhook.signature, signatureOf(webhook, third));
     }
@@ -364,7 +359,7 @@ private Q_SLOTS:
         hooks.complete();
         hooks.drain();
         hooks.sql("update tekil.webhook_delivery set next_at = now() + interval '4 hours'");
-        QCOMPARE(must(messages::setWebhook(
+        QCOMPARE(must(setup::setWebhook(
                      hooks.owner, {.merchant = "shop", .url = receiver.url(), .allowPrivate = true, .keepSecret = true},
                      "test")),
                  "");
@@ -379,7 +374,7 @@ private Q_SLOTS:
         hooks.set(receiver.url());
         hooks.complete(true);
         hooks.drain();
-        QCOMPARE(must(messages::removeWebhook(hooks.owner, "shop", "test")), 2);
+        QCOMPARE(must(setup::removeWebhook(hooks.owner, "shop", "test")), 2);
         hooks.complete();
         hooks.drain();
         QCOMPARE(hooks.count("webhook_delivery"), "0");

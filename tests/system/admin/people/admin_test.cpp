@@ -1,5 +1,6 @@
 // The admin commands against a running engine: keys, secrets, providers and passwords change without a restart.
 #include "core/base/digest.h"
+#include "core/base/setup_field.h"
 #include "core/db/connection.h"
 #include "tests/support/engine_lab.h"
 #include "tests/support/paths.h"
@@ -49,6 +50,9 @@ private Q_SLOTS:
     void theOldEventSecretIsAcceptedDuringTheOverlap();
     void aResetPasswordReplacesTheOldOneAndEndsItsSessions();
     void setChangesOnlyWhatIsNamedAndListShowsIt();
+    void addAndSetRefuseTheSameValues();
+    void aStoredValueOutOfRangeBlocksNoOtherEdit();
+    void releasedCommandsKeepTheirOutputAndAuditNames();
 };
 
 void AdminTest::aRotatedKeyWorksUntilItIsRevoked()
@@ -186,6 +190,113 @@ void AdminTest::setChangesOnlyWhatIsNamedAndListShowsIt()
     QCOMPARE(exitOf(lab, {"merchant", "disable", "--name", "nobody"}), 1);
     QVERIFY(
         lab.tekild({"admin", "account", "list", "--limit", "1", "--json"}).output.ends_with("}],\"hasMore\":true}\n"));
+}
+
+void AdminTest::addAndSetRefuseTheSameValues()
+{
+    const EngineLab lab;
+    const std::map<std::string_view, std::string> wrongValues{
+        {"whole", "5000000"},   {"duration", "9000h"}, {"amount", "0"},     {"decimal", "-1"},
+        {"account", "999999"},  {"provider", "none!"}, {"choice", "maybe"}, {"url", "ftp://host"},
+        {"proxy", "host:3128"}, {"features", "pay"},   {"statuses", "409"}, {"payment_methods", "Card"}};
+    const std::map<std::string, Texts> required{{"merchant", {"--provider", "bank"}},
+                                                {"provider", {"--url", "http://127.0.0.1:1", "--capability", "none"}}};
+    int compared = 0;
+    for (const auto& [noun, existing] : {std::pair("merchant"s, "shop"s), {"provider", "bank"}}) {
+        for (const DeclaredField& field : fieldsOfChange(noun, "add")) {
+            if (field.type == "flag" || field.type == "credential" || field.type == "provider_kind")
+                continue;
+            const std::string option = field.option(), value = wrongValues.at(field.type);
+            Texts add{noun, "add", "--name", "new", option + "=" + value};
+            const Texts& others = required.at(noun);
+            for (std::size_t i = 0; i < others.size(); i += 2)
+                if (others[i] != option)
+                    add.insert(add.end(), {others[i], others[i + 1]});
+            std::string ofAdd, ofSet;
+            QVERIFY2(exitOf(lab, add, &ofAdd) != 0, option.c_str());
+            QVERIFY2(exitOf(lab, {noun, "set", "--name", existing, option + "=" + value}, &ofSet) != 0, option.c_str());
+            QVERIFY2(ofAdd.starts_with("tekild: " + option + ": "), ofAdd.c_str());
+            QCOMPARE(ofAdd, ofSet);
+            ++compared;
+        }
+    }
+    QVERIFY(compared >= 21);
+    QCOMPARE(lab.owner("select count(*) from tekil.setup_entry where id = 'new'"), "0"s);
+}
+
+void AdminTest::aStoredValueOutOfRangeBlocksNoOtherEdit()
+{
+    const EngineLab lab;
+    lab.owner("update tekil.merchant set rate_per_second = 5000000");
+    lab.owner("update tekil.provider set key_window = '9000 hours'");
+    QCOMPARE(exitOf(lab, {"merchant", "set", "--name", "shop", "--limit", "9", "--rate", "5000000"}), 0);
+    QCOMPARE(exitOf(lab, {"merchant", "set", "--name", "shop", "--rate", "5000001"}), 1);
+    QCOMPARE(exitOf(lab, {"provider", "set", "--name", "bank", "--timeout", "7s"}), 0);
+    QCOMPARE(lab.owner("select concat_ws(' ', m.amount_limit::int, m.rate_per_second, v.timeout_ms, "
+                       "v.key_window = '9000 hours') from tekil.merchant m, tekil.provider v"),
+             "9 5000000 7000 t"s);
+}
+
+void AdminTest::releasedCommandsKeepTheirOutputAndAuditNames()
+{
+    const EngineLab lab;
+    const std::string account = lab.admin({"account", "open", "--currency", "TRY"}, "accountId");
+    struct Command {
+        Texts arguments;
+        std::string output, audited; // the output is a regular expression
+    };
+    const Command grant{{"merchant", "grant", "--name", "two", "--account", account},
+                        R"("merchantId":2,"accountId":)" + account,
+                        "merchant.grant merchant two"};
+    const std::vector<Command> commands{
+        {{"provider", "add", "--name", "other", "--url", "http://127.0.0.1:1", "--capability", "inquiry,idempotent",
+          "--features", "withdraw"},
+         R"("providerId":2)",
+         "provider.add provider other"},
+        {{"provider", "settlement", "--name", "other", "--profile", "tekil-bank", "--grace", "5m", "--fee", "2.9+0.3"},
+         R"("providerId":2)",
+         "provider.settlement provider other"},
+        {{"merchant", "add", "--name", "two", "--provider", "other"},
+         R"("merchantId":2,"apiKey":"[\w-]+")",
+         "merchant.add merchant two"},
+        grant,
+        grant, // it changes nothing now
+        {{"merchant", "refunds", "--name", "two", "--on"},
+         R"("merchantId":2,"refunds":true)",
+         "merchant.refunds merchant two"},
+        {{"merchant", "webhook", "--name", "two", "--url", "https://shop.invalid/hook"},
+         R"("secret":"whsec_\S+")",
+         "merchant.webhook merchant two"},
+        {{"merchant", "webhook", "--name", "two", "--off"},
+         R"("webhook":false,"discarded":0)",
+         "merchant.webhook_off merchant two"},
+        {{"operator", "add", "--login", "ada", "--role", "support"},
+         R"("login":"ada","password":"[\w-]+")",
+         "operator.add operator ada"},
+        {{"operator", "role", "--login", "ada", "--role", "finance"},
+         R"("login":"ada","change":"role","role":"finance")",
+         "operator.role operator ada"},
+        {{"operator", "disable", "--login", "ada"},
+         R"("login":"ada","change":"disable")",
+         "operator.disable operator ada"},
+        {{"operator", "enable", "--login", "ada"},
+         R"("login":"ada","change":"enable")",
+         "operator.enable operator ada"}};
+    for (const Command& command : commands) {
+        const std::string last = lab.owner("select max(entry_id) from tekil.audit_log");
+        Texts arguments{"--json", "admin"};
+        arguments.insert(arguments.end(), command.arguments.begin(), command.arguments.end());
+        std::string errors;
+        const std::string output = lab.tekild(arguments, &errors).output;
+        QVERIFY2(std::regex_match(output, std::regex("\\{" + command.output + "\\}\n")), (output + errors).c_str());
+        QCOMPARE(lab.owner("select coalesce(string_agg(act || ' ' || subject, ', '), '') from tekil.audit_log "
+                           "where facts ? 'after' and entry_id > "
+                           + last),
+                 command.audited);
+    }
+    QCOMPARE(lab.owner("select concat_ws(' ', settlement_grace, settlement_fee_percent::float, "
+                       "settlement_fee_fixed::float) from tekil.provider where name = 'other'"),
+             "00:05:00 2.9 0.3"s);
 }
 
 TEKIL_TEST(AdminTest)
