@@ -32,6 +32,7 @@ build|mold git curl ca-certificates tzdata locales fonts-lato fonts-hack qt6-tra
 package|debhelper|debhelper|has_program dh
 package|python3-setuptools python3-wheel|setuptools 61 or later and wheel, for /usr/bin/python3|has_python_module setuptools wheel
 package|nodejs node-typescript|TypeScript 4.8 or later|has_program tsc
+check|postgresql-plpgsql-check|plpgsql_check, for that PostgreSQL|has_plpgsql_check
 check|spin|Spin|has_program spin
 check|xvfb|Xvfb|has_program Xvfb
 check|openssl|the openssl command|has_program openssl
@@ -112,6 +113,14 @@ has_postgres() {
   local bin
   for bin in ${TEKIL_PG_BIN:+"$TEKIL_PG_BIN"} /usr/lib/postgresql/*/bin; do
     [[ $("$bin/initdb" --version) =~ \)\ ([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 15 ] && return
+  done
+  return 1
+}
+
+has_plpgsql_check() {
+  local bin
+  for bin in ${TEKIL_PG_BIN:+"$TEKIL_PG_BIN"} /usr/lib/postgresql/*/bin; do
+    [ -e "$("$bin/pg_config" --sharedir)/extension/plpgsql_check.control" ] && return
   done
   return 1
 }

@@ -126,7 +126,7 @@ function(tekil_tests need folder)
 endfunction()
 
 # The rules of the house, one script each, and the proof that each rule can fail.
-foreach(script layers sources paths wording migrations selftest unity_selftest)
+foreach(script layers routines sources paths wording migrations selftest unity_selftest)
   tekil_test(lint.${script} lint ${Python3_EXECUTABLE} -B "${CMAKE_CURRENT_SOURCE_DIR}/lint/${script}.py")
 endforeach()
 

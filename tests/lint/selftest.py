@@ -17,6 +17,8 @@ CATALOG = "core/reconciliation/readers/common/reason_catalog.h"
 SENTENCES = "ui/pages/books/reconciliation/files/reason_sentences.cpp"
 TURKISH = "resources/translations/tekil_tr.ts"
 MESSAGE = "<TS><message><source>%s</source><translation%s>%s</translation></message></TS>"
+LEDGER, BOOKS = "sql/routines/ledger/a.sql", "sql/routines/books/b.sql"
+FUNCTION = "-- A function.\ncreate or replace function tekil.%s() returns int\n    language sql return %s;\n"
 
 # script, rule, the breach as {path: text}
 BREACHES = [
@@ -37,6 +39,14 @@ BREACHES = [
     ("layers", "no-qt", {"core/db/a.cpp": "#include <QString>\n"}),
     ("layers", "few-beasts", BEASTS),
     ("layers", "links", {"tests/CMakeLists.txt": "tekil_tests(db shell tekil_ui tekil_db)\n"}),
+    ("routines", "upward", {LEDGER: FUNCTION % ("a", "tekil.b()"), BOOKS: FUNCTION % ("b", "1")}),
+    ("routines", "upward", {LEDGER: FUNCTION % ("a", "1"), "tests/lint/upward_calls.txt": "tekil.a tekil.b\n"}),
+    ("routines", "columns", {LEDGER: FUNCTION % ("a", "1" * 120)}),
+    ("routines", "columns", {LEDGER: FUNCTION % ("a", "1" * 120) + "-- " + "b" * 120 + "\n" + FUNCTION % ("b", "1"),
+                             "tests/lint/wide_routines.txt": "tekil.a\n"}),
+    ("routines", "columns", {LEDGER: FUNCTION % ("a", "1"), "tests/lint/wide_routines.txt": "tekil.a\n"}),
+    ("sources", "posting", {"sql/routines/ledger/post.sql": "-- A.\ncreate or replace function tekil.a() returns void\n"
+                            "as $$ insert into tekil.ledger_entry values (1) $$;\n"}),
     ("sources", "sql-in-cpp", {"core/db/a.cpp": 'auto a = "select 1 " "from b";\n'}),
     ("sources", "sql-in-cpp", {"ui/shell/a.cpp": 'auto a = R"(update tekil.account set b = 1)";\n'}),
     ("sources", "sql-in-cpp", {"app/daemon/a.cpp": 'auto a = "delete from tekil.account";\n'}),
@@ -109,6 +119,8 @@ INNOCENT = {
                            'auto a = "begins with"; auto b = "select a payment".size(); auto c = \'"\'; auto d = "double";\n',
     "ui/shell/a.h": '#include "ui/widgets/b.h"\n#include "core/base/b.h"\n#include <QWidget>\n',
     "ui/shell/a.cpp": "auto a = edit->setPlaceholderText(b.simplified());\n",
+    LEDGER: FUNCTION % ("a", "length('tekil.b') -- unlike tekil.b\n"),
+    BOOKS: FUNCTION % ("b", "tekil.a()"),
     "sql/queries/x/a.sql": "-- A double real thing.\nselect 'real'\n",
     "sql/released_schemas.txt": "82\n",
     "sql/migrations/V0050__a.sql": "-- Before the rules.\nalter table tekil.payment drop column a;\n",
@@ -146,7 +158,7 @@ for name, rule, breach in BREACHES:
     if "[%s]" % rule not in said:
         failed += 1
         print("%s does not see %s in %s: %r" % (name, rule, breach, said))
-for name in ("layers", "sources", "paths", "wording", "migrations"):
+for name in ("layers", "routines", "sources", "paths", "wording", "migrations"):
     if said := run(name, INNOCENT):
         failed += 1
         print("%s finds what is none: %s" % (name, said))

@@ -71,9 +71,11 @@ def first_line(_path: str, text: str):
 
 def second_writer(path: str, text: str):
     """Only tekil.post moves money. Maintenance keeps the same money in other rows."""
-    writers = ("ledger/post", "ledger/post_fast_path", "ledger/shards", "ledger/posting_modes", "payments/compact")
-    if path in ("sql/routines/%s.sql" % name for name in writers):
-        return
+    writers = ("post", "post_if_covered", "write_postings", "decide_debits", "move_accounts", "move_plain_accounts",
+               "draw_from_shards", "write_legs", "move_shards",
+               "set_posting_mode", "gather_account", "fold_account", "expand_payments")
+    text = re.sub(r"create or replace function tekil\.(%s)\(.*?\$\$;(\ngrant [^;]*;)?" % "|".join(writers),
+                  lambda m: re.sub(r"[^\n]", " ", m[0]), text, flags=re.S)
     tables = "ledger_entry|ledger_transaction|account_shard|unfolded_credit|reservation_leg"
     columns = "available_minor|reserved_minor|amount_minor|ended_at"
     writes = (r"\b(insert\s+into|merge\s+into|update|delete\s+from)\s+tekil\.(%s)\b" % tables,

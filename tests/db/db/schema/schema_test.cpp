@@ -57,6 +57,38 @@ private Q_SLOTS:
                  ("give each a file in sql/routines, or drop it in a migration: " + missing.join(u' ').toStdString())
                      .c_str());
     }
+
+    // PostgreSQL itself finds a wrong name or type in PL/pgSQL only when that line runs.
+    void everyRoutinePassesPlpgsqlCheck()
+    {
+        const test::TestDatabase database;
+        if (database.sql("select count(*) from pg_available_extensions where name = 'plpgsql_check'") == "0") {
+            if (qEnvironmentVariableIsSet("TEKIL_PG_BIN"))
+                QSKIP("this PostgreSQL has no plpgsql_check");
+            QFAIL("plpgsql_check is missing; run packaging/setup --check");
+        }
+        database.sql("create extension plpgsql_check");
+        const std::string findings = readSource("tests/db/db/schema/plpgsql_findings.sql");
+        QCOMPARE(database.sql(findings), std::string());
+        database.sql("create function tekil.planted() returns int language plpgsql "
+                     "as 'begin return (select p.amount from tekil.payment p); end'");
+        QCOMPARE(database.sql(findings), std::string("tekil.planted, line 1: column p.amount does not exist"));
+    }
+
+    void anUpgradeRefusesARowTypeWithOtherMembers()
+    {
+        const test::TestDatabase database;
+        const auto routines = db::embeddedSchema().routines;
+        std::string text(std::ranges::find(routines, "tekil.attempt_row", &sql::Routine::name)->text);
+        auto owner = db::Connection::open(database.dsn("tekil_owner")).value();
+        QVERIFY(owner.exec(text).ok());
+        const QString edited = QString::fromStdString(text).replace(QStringLiteral("provider_version int"),
+                                                                    QStringLiteral("provider_version bigint"));
+        const auto refused = owner.exec(edited.toStdString());
+        QVERIFY(!refused.ok());
+        QVERIFY2(refused.error().detail.find("the members of tekil.attempt_row have changed") != std::string::npos,
+                 refused.error().detail.c_str());
+    }
 };
 
 TEKIL_TEST(SchemaTest)
