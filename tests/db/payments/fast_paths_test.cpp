@@ -63,6 +63,8 @@ std::string postSeededBatches(const Books& books)
             items += (item == 0 ? "(" : ", (") + ("md5('" + std::to_string(batch * 10 + item) + "')::uuid, ")
                      + std::to_string(from) + ", " + std::to_string(to) + ", " + std::to_string(amount) + ")";
         }
+        if (batch == 0) // two empty accounts, whose transfers to each other would cancel out
+            items = "(md5('a')::uuid, 1, 2, 500), (md5('b')::uuid, 2, 1, 500)";
         const std::string effects = batch % 5 == 4 ? "array[tekil.effect_row(operation_id => i.id, part => "
                                                      "'reservation', account_id => a.account_id, amount_minor => "
                                                      "-i.amount / 10 - 1, currency => 'TRY')]"
