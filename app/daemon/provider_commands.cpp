@@ -1,6 +1,7 @@
 // tekild admin provider.
 #include "app/daemon/change_command.h"
 #include "core/base/digest.h"
+#include "core/base/money.h"
 #include "core/providers/adapters.h"
 #include "core/providers/provider_store.h"
 #include "core/reconciliation/import/profile_store.h"
@@ -114,13 +115,30 @@ Result<void> checkSettlementHere(setup::Change& change, db::Connection& owner, c
     return profile ? reconciliation::tellShippedProfiles(owner) : profile.error(); // no engine may have run yet
 }
 
+// --fee holds two fields: a percentage, and after a + an amount for each charge.
+Result<void> addFee(setup::Change& change, const std::string& fee)
+{
+    const std::size_t plus = fee.find('+');
+    for (const auto& [field, text] : {std::pair("feePercent", fee.substr(0, plus)),
+                                      {"feeFixed", plus == std::string::npos ? "0" : fee.substr(plus + 1)}}) {
+        constexpr int kDecimals = 4;
+        if (!fee.empty() && !minorFromDecimal(text, kDecimals))
+            return Error{ErrorCode::RequestInvalid,
+                         "--fee: \"" + fee + "\" is not a fee such as 1.79 (percent) or 2.9+0.30"};
+        change.addField(field, fee.empty() ? "null" : quoteJson(text));
+    }
+    return {};
+}
+
 void addSettlementCommand(const AdminNoun& provider)
 {
     const auto set = provider.add("settlement", "set",
                                   "Sets a provider's settlement profile, cut-off time, watched folder and fee. "
                                   "Omitted options are cleared, except --grace.");
     set->addFields({"settlement"});
-    set->option("profile")->required();
+    set->option("profile")->required()->check(
+        [](const std::string& text) { return text.empty() ? "name a profile or a TOML file" : ""; });
+    set->option("cutOff")->transform([](const std::string& time) { return time.find(':') == 1 ? "0" + time : time; });
     set->option("cutOff")->needs(set->option("zone"));
     set->option("zone")->needs(set->option("cutOff"));
     set->option("folder")->type_name("DIR");
@@ -134,11 +152,8 @@ void addSettlementCommand(const AdminNoun& provider)
         for (const char* field : {"cutOff", "zone", "folder"})
             if (command->option(field)->as<std::string>().empty())
                 change.addField(field, "null");
-        const std::size_t plus = fee->find('+');
-        const std::string fixed = plus == std::string::npos ? "0" : fee->substr(plus + 1);
-        change.addField("feePercent", fee->empty() ? "null" : quoteJson(fee->substr(0, plus)));
-        change.addField("feeFixed", fee->empty() ? "null" : quoteJson(fixed));
-        return Secret();
+        const auto added = addFee(change, *fee);
+        return added ? Result<Secret>(Secret()) : added.error();
     });
     set->onConnected(checkSettlementHere);
     set->onApplied([](const Applied& changed) -> Output {

@@ -5,6 +5,7 @@
 #include "sql_queries.h"
 
 #include <spdlog/fmt/fmt.h>
+#include <spdlog/fmt/ranges.h>
 
 namespace tekil::setup {
 
@@ -14,6 +15,18 @@ std::string textOf(const JsonValue& object, std::string_view name)
 {
     const JsonValue* member = object.find(name);
     return member ? member->text : std::string();
+}
+
+// A duration's bound is in milliseconds, and is shown in the largest unit that fits.
+std::string boundText(const std::string& field, const std::string& bound)
+{
+    if (!field.ends_with("Ms") || bound == "0")
+        return bound;
+    const std::int64_t ms = std::stoll(bound);
+    for (const auto& [unit, size] : {std::pair("d", 86'400'000), {"h", 3'600'000}, {"m", 60'000}, {"s", 1'000}})
+        if (ms % size == 0)
+            return std::to_string(ms / size) + unit;
+    return bound + "ms";
 }
 
 } // namespace
@@ -37,8 +50,9 @@ Result<Outcome> apply(db::Connection& owner, const Change& change, std::string_v
     if (outcome.message.empty())
         outcome.message = textOf(*answer, "message");
     if (facts.find("atMost"))
-        outcome.message = fmt::format("the value must be from {} to {}{}", textOf(facts, "atLeast"),
-                                      textOf(facts, "atMost"), outcome.field.ends_with("Ms") ? " ms" : "");
+        outcome.message = fmt::format("the value must be from {} to {}",
+                                      boundText(outcome.field, textOf(facts, "atLeast")),
+                                      boundText(outcome.field, textOf(facts, "atMost")));
     if (facts.find("id"))
         outcome.message += ": " + textOf(facts, "id");
     for (const char* name : {"merchantId", "providerId", "accountId"})
@@ -65,6 +79,8 @@ Error errorOf(const Change& change, const Outcome& refusal)
     std::string text = field->option() + ": " + refusal.message;
     if (refusal.problem == "required")
         text = field->option() + " is required";
+    else if (refusal.problem == "choice" && !field->choices().empty())
+        text = fmt::format("{}: use one of {}", field->option(), fmt::join(field->choices(), "; "));
     else if (refusal.facts.find("implied"))
         text = field->option() + " is " + textOf(refusal.facts, "implied") + " with a provider of this kind";
     else if (const auto fields = parseJson(change.fields);

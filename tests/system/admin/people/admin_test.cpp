@@ -53,6 +53,7 @@ private Q_SLOTS:
     void addAndSetRefuseTheSameValues();
     void aStoredValueOutOfRangeBlocksNoOtherEdit();
     void releasedCommandsKeepTheirOutputAndAuditNames();
+    void thePreviousReleasesStatementsStillWork();
 };
 
 void AdminTest::aRotatedKeyWorksUntilItIsRevoked()
@@ -248,40 +249,40 @@ void AdminTest::releasedCommandsKeepTheirOutputAndAuditNames()
     const Command grant{{"merchant", "grant", "--name", "two", "--account", account},
                         R"("merchantId":2,"accountId":)" + account,
                         "merchant.grant merchant two"};
-    const std::vector<Command> commands{
-        {{"provider", "add", "--name", "other", "--url", "http://127.0.0.1:1", "--capability", "inquiry,idempotent",
-          "--features", "withdraw"},
-         R"("providerId":2)",
-         "provider.add provider other"},
-        {{"provider", "settlement", "--name", "other", "--profile", "tekil-bank", "--grace", "5m", "--fee", "2.9+0.3"},
-         R"("providerId":2)",
-         "provider.settlement provider other"},
-        {{"merchant", "add", "--name", "two", "--provider", "other"},
-         R"("merchantId":2,"apiKey":"[\w-]+")",
-         "merchant.add merchant two"},
-        grant,
-        grant, // it changes nothing now
-        {{"merchant", "refunds", "--name", "two", "--on"},
-         R"("merchantId":2,"refunds":true)",
-         "merchant.refunds merchant two"},
-        {{"merchant", "webhook", "--name", "two", "--url", "https://shop.invalid/hook"},
-         R"("secret":"whsec_\S+")",
-         "merchant.webhook merchant two"},
-        {{"merchant", "webhook", "--name", "two", "--off"},
-         R"("webhook":false,"discarded":0)",
-         "merchant.webhook_off merchant two"},
-        {{"operator", "add", "--login", "ada", "--role", "support"},
-         R"("login":"ada","password":"[\w-]+")",
-         "operator.add operator ada"},
-        {{"operator", "role", "--login", "ada", "--role", "finance"},
-         R"("login":"ada","change":"role","role":"finance")",
-         "operator.role operator ada"},
-        {{"operator", "disable", "--login", "ada"},
-         R"("login":"ada","change":"disable")",
-         "operator.disable operator ada"},
-        {{"operator", "enable", "--login", "ada"},
-         R"("login":"ada","change":"enable")",
-         "operator.enable operator ada"}};
+    const std::vector<Command> commands{{{"provider", "add", "--name", "other", "--url", "http://127.0.0.1:1",
+                                          "--capability", "inquiry,idempotent", "--features", "withdraw"},
+                                         R"("providerId":2)",
+                                         "provider.add provider other"},
+                                        {{"provider", "settlement", "--name", "other", "--profile", "tekil-bank",
+                                          "--grace", "5m", "--fee", "2.9+0.3", "--cut-off", "9:00", "--zone", "UTC"},
+                                         R"("providerId":2)",
+                                         "provider.settlement provider other"},
+                                        {{"merchant", "add", "--name", "two", "--provider", "other"},
+                                         R"("merchantId":2,"apiKey":"[\w-]+")",
+                                         "merchant.add merchant two"},
+                                        grant,
+                                        grant, // it changes nothing now
+                                        {{"merchant", "refunds", "--name", "two", "--on"},
+                                         R"("merchantId":2,"refunds":true)",
+                                         "merchant.refunds merchant two"},
+                                        {{"merchant", "webhook", "--name", "two", "--url", "https://shop.invalid/hook"},
+                                         R"("secret":"whsec_\S+")",
+                                         "merchant.webhook merchant two"},
+                                        {{"merchant", "webhook", "--name", "two", "--off"},
+                                         R"("webhook":false,"discarded":0)",
+                                         "merchant.webhook_off merchant two"},
+                                        {{"operator", "add", "--login", "ada", "--role", "support"},
+                                         R"("login":"ada","password":"[\w-]+")",
+                                         "operator.add operator ada"},
+                                        {{"operator", "role", "--login", "ada", "--role", "finance"},
+                                         R"("login":"ada","change":"role","role":"finance")",
+                                         "operator.role operator ada"},
+                                        {{"operator", "disable", "--login", "ada"},
+                                         R"("login":"ada","change":"disable")",
+                                         "operator.disable operator ada"},
+                                        {{"operator", "enable", "--login", "ada"},
+                                         R"("login":"ada","change":"enable")",
+                                         "operator.enable operator ada"}};
     for (const Command& command : commands) {
         const std::string last = lab.owner("select max(entry_id) from tekil.audit_log");
         Texts arguments{"--json", "admin"};
@@ -294,9 +295,23 @@ void AdminTest::releasedCommandsKeepTheirOutputAndAuditNames()
                            + last),
                  command.audited);
     }
-    QCOMPARE(lab.owner("select concat_ws(' ', settlement_grace, settlement_fee_percent::float, "
+    QCOMPARE(lab.owner("select concat_ws(' ', settlement_cut_off, settlement_grace, settlement_fee_percent::float, "
                        "settlement_fee_fixed::float) from tekil.provider where name = 'other'"),
-             "00:05:00 2.9 0.3"s);
+             "09:00:00 00:05:00 2.9 0.3"s);
+}
+
+void AdminTest::thePreviousReleasesStatementsStillWork()
+{
+    const EngineLab lab;
+    QCOMPARE(lab.owner("select tekil.allow_refunds('shop', true, 'old')"), "1"s);
+    QCOMPARE(
+        lab.owner("select tekil.set_provider_settlement('bank', 'tekil-bank', null, null, null, null, 1, 0, 'old')"),
+        "1"s);
+    QCOMPARE(lab.owner("select tekil.set_webhook('shop', 'https://shop.invalid', false, sha256(''), '0', 'old')"),
+             "done"s);
+    QCOMPARE(lab.owner("select tekil.remove_webhook('shop', 'old')"), "0"s);
+    QCOMPARE(lab.owner("select string_agg(act, ' ' order by entry_id) from tekil.audit_log where actor = 'old'"),
+             "merchant.refunds provider.settlement merchant.webhook merchant.webhook_off"s);
 }
 
 TEKIL_TEST(AdminTest)
