@@ -5,14 +5,17 @@
 -- An Unknown operation has no holder, and is taken in the same way when its next inquiry is due.
 --
 -- A takeover raises the epoch. The accept, the attempts and the finish each check it under the record's lock, so an
--- engine that was only slow or paused can neither send nor fail the operation afterwards. All times are the database's.
+-- engine that was only slow or paused can send nothing afterwards. It can still report a definite result that it got
+-- from the provider. All times are the database's.
 --
--- The new holder gets what the rows know, and core/payments/recovery/recovery_rules.h decides its next step.
+-- The new holder gets what the rows know, and core/payments/recovery/recovery_rules.h decides its next step. Without an
+-- attempt, it accepts or sends as the first engine would have. With one, the provider may have the request, so the
+-- operation first becomes Unknown, as after a timeout.
 
 -- name: take_over
 -- Takes the operations that are due, Processing ones first, each with its stored request and a summary of its attempts.
--- Each provider has its own number of places, so that a silent one starves no other. An operation that this engine
--- still works on is left to it, even if its lease could not be renewed in time.
+-- Each provider has its own limit (places), so that a silent one starves no other. An operation that this engine still
+-- works on (in_hand) is left to it, even if its lease could not be renewed in time.
 -- parameters: instance lease default_places in_hand provider_ids places
 with room as (
     select v.provider_id, coalesce(h.places, :default_places::bigint) as places

@@ -1,13 +1,14 @@
 -- Step 2 of every operation: check it, reserve its money and write its row.
 --
 -- Money is reserved before the provider is called, so that two operations cannot spend the same funds. It stays
--- reserved until the outcome is known, however long that takes. A token payment and a capture reserve nothing.
+-- reserved until the outcome is known, however long that takes. A payment by card token, and its capture, reserve
+-- nothing, because the provider holds that money.
 --
 -- A claim is accepted only under its current lease epoch, and only if it has no row yet. So an engine that has lost its
 -- lease can accept nothing, and an accept whose COMMIT got no reply can be repeated: it finds its earlier result.
 --
--- Too little money declines a merchant's request, and retries of its key get that decline. Any other refusal, such as
--- an invoice that is paid already, deletes the claim and leaves the key unused.
+-- An account that is closed or has too little money declines the operation, and retries of its key get that decline.
+-- Any other refusal, such as an invoice that is paid already, deletes the claim and leaves the key unused.
 --
 -- Locks: records, payments, invoices, accounts, each in key order. Every step keeps this order, so batches do not
 -- deadlock. Each kind's own checks and rows are in kinds/. The next step is attempts.sql.

@@ -4,6 +4,8 @@
 --   no attempt, or only not_sent ones   the provider has nothing, and the operation can be sent or failed
 --   any other attempt                   the provider may have executed it, and only evidence can end it
 --
+-- A new payment's first attempt usually commits with its accept. A crash right after that counts as the second case.
+--
 -- Each attempt has a deadline, send_before, after which its sender must not write. It is never later than the end of
 -- the lease, so an engine that was paused cannot send once another may have taken over. The provider gets it too.
 --
@@ -17,7 +19,7 @@
 --   send_deadline      it is too late, or tekil.send_obstacles stops it; the engine finishes it as expired
 --   provider_changed   provider_versions names outdated settings; the engine reads them again
 --   event_waiting      a stored event may stop it; the engine tries again
--- references_ are the provider's ids of prepared charges, which must be stored before the charge is confirmed.
+-- Stripe first creates a charge and then confirms it. The ids of such prepared charges (references_) are stored here.
 -- Repeated after a COMMIT without a reply, it returns the attempt that is already open under this lease. That attempt
 -- may not have reached a synchronous standby yet, but the record's lock is a write, so this commit waits for it.
 create or replace function tekil.open_attempts(operation_ids uuid[], lease_epochs bigint[], request_bodies text[],

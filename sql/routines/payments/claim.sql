@@ -38,7 +38,7 @@ begin
            moment, instance, nextval('tekil.key_event_event_id_seq'),
            moment + (select m.key_retention from tekil.merchant m where m.merchant_id = c.merchant_id)
       from unnest(claims) c
-       -- Where old records are dropped without a tombstone, a key that is old enough to have had one is refused.
+       -- Some key profiles (docs/storage.md) drop old records whole. A key that is old enough to be one is refused.
      where case when (select s.key_profile = 'time' or isfinite(s.keys_dropped_before) from tekil.storage s)
                 then c.idempotency_key = tekil.internal_key(c.operation_id)
                      or tekil.key_refusal(c.idempotency_key) is null
@@ -46,7 +46,7 @@ begin
        -- A payment needs a payer, and its merchant may have no default account.
        and (c.kind not in ('payment', 'authorization') or num_nonnulls(c.account_id, c.payment_method) > 0)
        and (c.kind not in ('refund', 'withdrawal') or not tekil.pauses_older_engine(c, instance))
-       -- An expired key leaves a tombstone, which the unique index of the plain profile does not cover.
+       -- An expired record shrinks to a tombstone, which the unique index of the plain profile does not cover.
        and (select true from tekil.idempotency_record t
              where (select s.key_profile = 'plain' from tekil.storage s) and t.merchant_id = c.merchant_id
                and t.idempotency_key = c.idempotency_key and t.shrunk_at is not null) is null

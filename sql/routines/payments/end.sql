@@ -4,7 +4,8 @@
 -- finalizes its reservation. A Failed one releases its reservation and its invoice. An Unknown one keeps both, and gets
 -- no response to replay. The posting has the operation's id as its primary key, so nothing can be posted twice.
 --
--- Every decision comes here, whether a provider, a settlement file or operators made it.
+-- Decisions of providers, settlement files and operators all come here. The accept ends its own declines with the same
+-- helpers, and finish_fast_path.sql completes ordinary charges.
 --
 -- Locks: the caller holds the records and the payments. Accounts and counters come last, because other batches wait
 -- for them until the commit. ledger/post.sql writes the posting.

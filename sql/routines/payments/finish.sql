@@ -2,13 +2,15 @@
 --
 -- Money moves only on positive evidence. A capture makes the operation Completed, and a decline makes it Failed.
 -- A timeout, a broken connection or an unreadable response proves neither, so the operation becomes Unknown: it keeps
--- its reservation, its invoice and its key, and its client gets 202. Its lease is released, and any engine asks the
--- provider later (sql/queries/payments/leases.sql). That inquiry's outcome comes here again. If the provider cannot be
--- asked, only its event, its settlement file or two operators end the operation.
+-- its reservation, its invoice and its key, and its client gets 202. Its lease is released, and any engine takes it up
+-- later (sql/queries/payments/leases.sql). That engine asks the provider, or repeats the request under the same key if
+-- the provider is idempotent, and the outcome comes here again. With a provider that offers neither, only its event,
+-- its settlement file or two operators end the operation.
 --
--- An outcome counts only under the current lease epoch, so an engine that was overtaken changes nothing. A capture or
--- a decline is the exception, because no other engine could learn anything better. An operation that has ended never
--- changes, so this step is safe to repeat. A report that contradicts a final state opens a case.
+-- An engine's own conclusion, such as "not sent", counts only under the current lease epoch, so an engine that was
+-- overtaken cannot apply it. A provider's definite result, such as a capture or a decline, counts from any engine,
+-- because no other could learn anything better. A final state is never decided again, so this step is safe to repeat.
+-- A later report that contradicts it opens a case for operators, and a returned withdrawal gets a new posting.
 --
 -- Locks: records, payments, the kind's rows, reservations, accounts, each in key order.
 -- end.sql writes what is decided here, in the same transaction.

@@ -2,7 +2,8 @@
 --
 -- An invoice is paid once, even under two different keys: tekil.business_identity is unique by merchant, invoice and
 -- payment type, and a payment is written only if its insert there wins. The invoice stays taken while the payment is
--- Processing or Unknown, because the provider may have charged. Only a failure frees it.
+-- Processing or Unknown, because the provider may have charged. It is freed when the payment fails or is canceled, or
+-- when operators correct it as not paid.
 --
 -- An ordinary charge is compact: its one row also stands for its reservation, first attempt and history, which views
 -- derive from it. Anything unusual first expands it into separate rows; see compact.sql.
