@@ -18,7 +18,8 @@ set(fuzz_sources
   core/providers/backoff_rules.cpp core/providers/adapters.cpp core/providers/error_rules.cpp
   core/providers/event_signature.cpp core/payments/requests/request_members.cpp core/providers/engine_address.cpp
   core/providers/error_message.cpp core/providers/page_options.cpp core/payments/requests/checkout_members.cpp
-  core/payments/requests/stage_members.cpp core/payments/requests/metadata.cpp core/http/url/url.cpp)
+  core/payments/requests/stage_members.cpp core/payments/requests/metadata.cpp core/http/url/url.cpp
+  core/reconciliation/import/report_json.cpp)
 file(GLOB adapter_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/core/providers/*/*.cpp")
 file(GLOB_RECURSE settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
   "${CMAKE_SOURCE_DIR}/core/reconciliation/readers/*.cpp")
