@@ -101,10 +101,15 @@ public:
         addHolds();
         addDayCloses();
         std::size_t done = 0;
+        std::int64_t endedUs = 0;
         for (const auto& [age, step] : m_steps) {
             onProgress(static_cast<int>(100 * done++ / m_steps.size()));
-            m_writer.beginStep(us(age));
+            // Steps that follow the banks' cut-off can coincide with others. Each waits for the one before it.
+            const std::int64_t startUs = std::max(us(age), endedUs);
+            const std::int64_t shiftUs = startUs - wallClockUs();
+            m_writer.beginStep(startUs);
             step();
+            endedUs = wallClockUs() + shiftUs;
         }
     }
 
