@@ -20,7 +20,9 @@ using namespace std::chrono_literals;
 
 namespace {
 
-const std::string kSeededAt = "(select max(ended_at) from tekil.engine_instance where host = 'pay-01')";
+// The engine of the history stops one second before the seeding starts.
+const std::string kSeededAt
+    = "(select max(ended_at) + interval '1 second' from tekil.engine_instance where host = 'pay-01')";
 
 } // namespace
 
@@ -134,9 +136,12 @@ private Q_SLOTS:
         const auto row = [](const char* name, const char* condition) { QTest::newRow(name) << QByteArray(condition); };
         row("a month of payments",
             "count(distinct created_at::date) >= 30 and max(created_at) < now() from tekil.payment");
-        row("a daily rhythm",
-            "count(*) filter (where h between 19 and 21) > 4 * count(*) filter (where h between 2 and 4)"
-            " from tekil.payment, date_part('hour', timezone('Europe/Istanbul', created_at)) h");
+        // Medians, because the busy last hour and the incidents can fall at any time of day.
+        row("a daily rhythm", "percentile_disc(0.5) within group (order by evening)"
+                              " > 4 * percentile_disc(0.5) within group (order by night)"
+                              " from (select count(*) filter (where h between 19 and 21) as evening,"
+                              " count(*) filter (where h between 2 and 4) as night from tekil.payment,"
+                              " timezone('Europe/Istanbul', created_at) t, date_part('hour', t) h group by t::date) d");
         row("ordinary balances",
             "count(*) > 300 and max(available_minor) < 5000000 from tekil.account where kind = 'customer'");
         row("every age of Unknown", "count(distinct width_bucket((select max(created_at) from tekil.payment) - "
