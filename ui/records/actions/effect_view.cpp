@@ -91,6 +91,7 @@ public:
             m_view.changes = setupRows(m_effect);
         else
             plainRows();
+        summarize();
         accountRows();
         const QJsonArray warnings = m_effect.value(u"warnings"_s).toArray();
         for (const QJsonValue warning : warnings)
@@ -141,6 +142,27 @@ private:
         const QJsonObject held = m_effect.value(u"reservation"_s).toObject();
         if (!held.isEmpty())
             m_accounts[int64Of(held.value(u"accountId"_s))].reservedMinor = int64Of(held.value(u"amountMinor"_s));
+    }
+
+    void summarize()
+    {
+        for (const ChangeRow& row : std::as_const(m_view.changes)) {
+            if (row.indented || row.cells.isEmpty() || row.cells.first() == row.cells.last())
+                continue;
+            const QString &before = row.cells.first(), &after = row.cells.last();
+            m_view.summary << Fact{row.label, before == u"–"_s ? after : before + u" → "_s + after};
+        }
+        const QVector<PostingLine>& lines = m_view.postings;
+        for (qsizetype next = 0; next < lines.size();) {
+            const QString label = next == 0 ? Words::tr("Ledger") : QString();
+            const PostingLine& line = lines.at(next++);
+            if (!line.debit.isEmpty() && line.debit == lines.value(next).credit)
+                m_view.summary << Fact{label, u"%1 → %2, %3"_s.arg(line.name, lines.at(next++).name, line.debit)};
+            else if (line.debit.isEmpty())
+                m_view.summary << Fact{label, Words::tr("%1 is credited %2").arg(line.name, line.credit)};
+            else
+                m_view.summary << Fact{label, Words::tr("%1 is debited %2").arg(line.name, line.debit)};
+        }
     }
 
     static QString nameOf(const QString& owner, const QString& purpose)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/records/actions/action_record.h"
+#include "ui/toolkit/widgets/panels/facts_list.h"
 #include "ui/toolkit/widgets/tables/change_table.h"
 
 namespace tekil::ui::actions {
@@ -14,6 +15,7 @@ struct EffectView {
     bool balanced = true;
     QString when; // when the entries are written
     QStringList warnings;
+    QVector<Fact> summary; // the changes and the entries in short, without balances
 };
 EffectView viewOf(const QJsonObject& effect, const RequestHead& head);
 

@@ -8,11 +8,13 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_subject.h"
 #include "ui/records/actions/bulk_view.h"
+#include "ui/records/actions/effect_summary.h"
 #include "ui/records/actions/effect_view.h"
 #include "ui/records/evidence/evidence_view.h"
 
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QScrollArea>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -106,6 +108,39 @@ private Q_SLOTS:
         const QSignalSpy opened(detail, &RequestDetail::recordWanted);
         detail->evidenceView()->findChild<Button*>()->click();
         QCOMPARE(opened.value(0), (QVariantList{u"reconciliation"_s, u"case/1"_s}));
+    }
+
+    void theSummaryShowsOnlyAPossibleAction()
+    {
+        const std::string payment = m_console->seed().payment("Unknown", "77", 12'787);
+        MainWindow* window = m_console->signIn(u"operations1"_s);
+        EffectSummary summary(window->session());
+        summary.preview(u"resolve_charged"_s, qt(payment));
+        QTRY_VERIFY(!summary.isHidden());
+        QVERIFY2(textsUnder(&summary).contains(u"Payment\nUnknown → Completed"), qPrintable(textsUnder(&summary)));
+        QVERIFY2(textsUnder(&summary).contains(u", 127.87"), qPrintable(textsUnder(&summary)));
+        summary.preview(u"reverse_payment"_s, qt(payment));
+        settle();
+        QVERIFY(summary.isHidden());
+    }
+
+    void anApprovalFitsASidePanel()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string request = seed.request("operations1", "reverse_payment",
+                                                 seed.payment("Completed", "2026-000123", 2'000'000), 1'500'000);
+        RequestDetail detail(m_console->signIn(u"finance1"_s)->session());
+        detail.setFixedSize(px(472), px(690));
+        detail.show();
+        detail.open(qt(request));
+        QTRY_VERIFY(detail.approveButton()->isVisible() && detail.approveButton()->isEnabled());
+        settle();
+        const auto* scroll = detail.findChild<QScrollArea*>();
+        QVERIFY(scroll->widget()->width() <= scroll->viewport()->width());
+        for (const Button* button : {detail.rejectButton(), detail.sendBackButton(), detail.approveButton()}) {
+            QVERIFY(detail.rect().contains(button->mapTo(&detail, button->rect().bottomRight())));
+            QVERIFY(button->width() >= button->sizeHint().width());
+        }
     }
 
     void theApproverSeesTheAccountsDebt()

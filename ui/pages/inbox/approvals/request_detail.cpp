@@ -27,6 +27,7 @@
 #include <QScrollArea>
 
 #include <tuple>
+#include <utility>
 
 namespace tekil::ui::actions {
 
@@ -63,6 +64,8 @@ private:
 };
 
 namespace {
+
+constexpr int kTwoColumnsFrom = 700, kSideWidth = 280;
 
 // A fact beside the sentence: a warning's triangle, or a small ring.
 class MarkLabel : public QWidget {
@@ -146,7 +149,7 @@ protected:
     void paintEvent(QPaintEvent*) override
     {
         QPainter painter(this);
-        drawHairline(painter, rect(), Qt::LeftEdge, tokensFor(this).line);
+        drawHairline(painter, rect(), x() == 0 ? Qt::TopEdge : Qt::LeftEdge, tokensFor(this).line);
     }
 };
 
@@ -241,13 +244,48 @@ void RequestDetail::build()
     m_act->hide();
     column->addWidget(m_act);
     column->addWidget(buildFooter());
+    arrangeColumns();
+}
+
+void RequestDetail::arrangeColumns()
+{
+    const int edge = px(m_isNarrow ? 16 : 24);
+    const QBoxLayout::Direction direction = m_isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight;
+    m_headColumn->setContentsMargins(edge, px(16), edge, px(12));
+    m_marks->setDirection(direction);
+    m_marks->setSpacing(px(m_isNarrow ? 0 : 20));
+    m_balancesTitle->setContentsMargins(edge, 0, 0, px(8));
+    m_columns->setDirection(direction);
+    m_columns->setStretch(0, m_isNarrow ? 0 : 1);
+    m_columns->setStretch(1, m_isNarrow ? 1 : 0);
+    m_mainColumn->setContentsMargins(edge, px(12), px(16), px(16));
+    m_sideColumn->setMinimumWidth(m_isNarrow ? 0 : px(kSideWidth));
+    m_sideColumn->setMaximumWidth(m_isNarrow ? QWIDGETSIZE_MAX : px(kSideWidth));
+    m_side->setContentsMargins(px(16), px(12), edge, px(16));
+    m_footColumn->setContentsMargins(edge, px(10), edge, px(8));
+    m_unchanged->setHidden(m_isNarrow);
+    m_hash->setHidden(m_isNarrow);
+}
+
+void RequestDetail::resizeEvent(QResizeEvent* event)
+{
+    RecordPane::resizeEvent(event);
+    const bool isNarrow = width() < px(kTwoColumnsFrom);
+    if (std::exchange(m_isNarrow, isNarrow) == isNarrow)
+        return;
+    arrangeColumns();
+    if (m_record) {
+        showFooter();
+        tick();
+    }
 }
 
 QWidget* RequestDetail::buildHead()
 {
     auto* head = new QWidget;
+    head->setMinimumWidth(1); // the pane's width decides the arrangement, not the reverse
     auto* column = new QVBoxLayout(head);
-    column->setContentsMargins(px(24), px(16), px(24), px(12));
+    m_headColumn = column;
     column->setSpacing(px(6));
     auto* first = new QHBoxLayout;
     first->setSpacing(px(12));
@@ -257,7 +295,6 @@ QWidget* RequestDetail::buildHead()
     first->addWidget(m_expiry);
     column->addLayout(first);
     column->addWidget(m_sentence);
-    m_marks->setSpacing(px(20));
     column->addLayout(m_marks);
     return head;
 }
@@ -268,16 +305,14 @@ QWidget* RequestDetail::buildMiddle()
     auto* rows = new QVBoxLayout(content);
     rows->setContentsMargins(0, 0, 0, 0);
     rows->setSpacing(0);
-    m_balancesTitle->setContentsMargins(px(24), 0, 0, px(8));
     m_balances->setFixedHeight(px(120));
     rows->addWidget(m_balancesTitle);
     rows->addWidget(m_balances);
-    auto* columns = new QHBoxLayout;
-    rows->addLayout(columns, 1);
-    columns->setContentsMargins(px(24), 0, 0, 0);
-    columns->setSpacing(px(16));
+    m_columns = new QHBoxLayout;
+    rows->addLayout(m_columns, 1);
+    m_columns->setSpacing(0);
     auto* main = new QVBoxLayout;
-    main->setContentsMargins(0, px(12), 0, px(16));
+    m_mainColumn = main;
     main->setSpacing(px(8));
     for (FactsList* facts : {m_review, m_recent})
         facts->setContentsMargins(0, 0, 0, px(8));
@@ -298,25 +333,23 @@ QWidget* RequestDetail::buildMiddle()
     main->addSpacing(px(4));
     main->addWidget(m_openPayment, 0, Qt::AlignLeft);
     main->addStretch(1);
-    columns->addLayout(main, 1);
-    auto* side = new SideColumn;
-    side->setFixedWidth(px(280));
-    m_side->setContentsMargins(px(16), px(12), px(24), px(16));
+    m_columns->addLayout(main);
+    m_sideColumn = new SideColumn;
     m_side->setSpacing(px(4));
-    auto* sideColumn = new QVBoxLayout(side);
+    auto* sideColumn = new QVBoxLayout(m_sideColumn);
     sideColumn->setContentsMargins(0, 0, 0, 0);
     sideColumn->addLayout(m_side);
     sideColumn->addStretch(1);
-    columns->addWidget(side);
+    m_columns->addWidget(m_sideColumn);
     return scrolled(content);
 }
 
 QWidget* RequestDetail::buildFooter()
 {
     auto* footer = new Footer;
-    footer->setMinimumHeight(px(72));
+    footer->setMinimumSize(1, px(72));
     auto* left = new QVBoxLayout(footer);
-    left->setContentsMargins(px(24), px(10), px(24), px(8));
+    m_footColumn = left;
     left->setSpacing(px(6));
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(px(8));
@@ -485,9 +518,12 @@ void RequestDetail::tick()
     const RequestHead& head = m_record->head;
     const std::int64_t now = m_session->serverNowUs();
     m_number->setText(makerLine(head, now));
-    m_expiry->setText(head.state == RequestState::Pending ? expiryLine(head, now)
-                      : head.endedUs > 0                  ? formatter().full(head.endedUs)
-                                                          : QString());
+    if (head.state == RequestState::Pending)
+        m_expiry->setText(m_isNarrow ? timeLeft(head, now) : expiryLine(head, now));
+    else if (head.endedUs > 0)
+        m_expiry->setText(m_isNarrow ? momentText(head.endedUs, now) : formatter().full(head.endedUs));
+    else
+        m_expiry->clear();
     if (isBulk(head.kind) && (isVisible() || !m_bulk->hasRead(head.id)))
         m_bulk->follow(head);
     const bool forMe = head.mayDecide && waitsForDecision(head.state);
@@ -646,7 +682,9 @@ void RequestDetail::showFooter()
     // Until the request is read again, a second click would send a second decision.
     const bool underWay = (act && !act->isOver()) || m_decided == std::pair(head.id, head.version);
     const bool open = waitsForDecision(head.state);
-    m_approve->setText(tr("Approve %1", "what is approved, with amount and object").arg(actOn(head)));
+    const QString approve = tr("Approve %1", "what is approved, with amount and object").arg(actOn(head));
+    m_approve->setText(m_isNarrow ? tr("Approve") : approve);
+    m_approve->setAccessibleName(approve);
     for (Button* button : {m_approve, m_sendBack, m_reject}) {
         button->setVisible(head.state == RequestState::Pending && !head.isMine);
         button->setEnabled(blocked.isEmpty() && !underWay && !(button == m_sendBack && head.isMerchants()));

@@ -63,12 +63,14 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void build();
     QWidget* buildHead();
     QWidget* buildMiddle();
     QWidget* buildFooter();
+    void arrangeColumns();
     void connectParts();
     void answer(const QString& requestId, const Answer& got);
     void showRecord();
@@ -97,7 +99,10 @@ private:
     std::optional<RequestRecord> m_record;
     QString m_openAct; // an act of this request that is under way
     std::pair<QString, int> m_decided; // the request and version that were last decided here
+    bool m_isNarrow = false; // in a side panel: one column
 
+    QBoxLayout *m_headColumn = nullptr, *m_columns = nullptr, *m_mainColumn = nullptr, *m_footColumn = nullptr;
+    QWidget* m_sideColumn = nullptr;
     ShapeLabel* m_state;
     Label *m_number, *m_expiry, *m_sentence;
     QBoxLayout* m_marks;
