@@ -59,9 +59,12 @@ private Q_SLOTS:
         QCOMPARE(model->recordId(0), second);
         shootScreens(*m_window, u"payments-show-new"_s);
         settle();
-        for (Button* button : m_page->table()->findChildren<Button*>())
-            if (button->text() == u"Show 1 new"_s && button->isVisible())
-                button->click();
+        Button* showNew = m_page->table()->newRowsButton();
+        QCOMPARE(showNew->text(), u"Show 1 new"_s);
+        const QWidget* view = m_page->table()->mainView(); // it covers neither a column's title nor a row
+        QVERIFY(showNew->isVisible()
+                && showNew->mapTo(m_page, showNew->rect().bottomLeft()).y() < view->mapTo(m_page, QPoint()).y());
+        showNew->click();
         QCOMPARE(model->recordId(0), third);
         const QString fourth = arrive("Completed", "4");
         QTRY_COMPARE_WITH_TIMEOUT(model->heldBack(), 1, kWait); // the row is still selected

@@ -1,6 +1,7 @@
 #include "ui/toolkit/lists/list_page.h"
 
 #include "ui/toolkit/exports/export_dialog.h"
+#include "ui/toolkit/lists/cell_filter.h"
 #include "ui/toolkit/page/rail_entries.h"
 #include "ui/toolkit/texts/act_words.h"
 #include "ui/toolkit/widgets/tables/amount_sums.h"
@@ -68,9 +69,7 @@ void ListPage::buildTable()
     m_model->setNow(m_session->serverNowUs());
     m_table->setModel(m_model);
     m_table->setStateKey(m_spec.id);
-    QSettings stored;
-    stored.beginGroup(u"tables/"_s + m_spec.id);
-    if (stored.allKeys().isEmpty())
+    if (!m_table->hasStoredState())
         for (const QString& hidden : m_spec.hiddenColumns)
             m_table->setColumnHidden(hidden, true);
     m_table->setSort(m_spec.sortColumn, m_spec.order);
@@ -88,6 +87,7 @@ void ListPage::buildTable()
         if (m_missed)
             refreshIfShown();
     });
+    connect(m_table, &RecordTable::rowMenuFilled, this, &ListPage::extendRowMenu);
     connect(m_table, &RecordTable::emptyActionRequested, this, &ListPage::onEmptyAction);
     connect(m_table, &RecordTable::selectionChanged, this, &ListPage::updateSoon);
     connect(m_model, &RecordModel::statusChanged, this, &ListPage::updateState);
@@ -148,6 +148,7 @@ void ListPage::buildFilters()
         return;
     m_filterBar = new FilterBar(m_session, m_spec.id, *m_spec.syntax, m_table);
     m_column->addWidget(m_filterBar);
+    m_filterBar->row()->insertWidget(m_filterBar->row()->indexOf(filterField()) + 1, m_table->newRowsButton());
     connect(m_filterBar, &FilterBar::chosen, this, &ListPage::requery);
     connect(m_filterBar, &FilterBar::parsed, this, &ListPage::updateSoon);
     connect(m_model, &KeysetModel::filterFailed, this, [this](const QString& shown, const PageFailure& failure) {
@@ -190,6 +191,39 @@ void ListPage::connectDetail()
     connect(detail, &DetailView::recordWanted, this, &DeskPage::recordWanted);
     connect(detail, &DetailView::listWanted, this, &DeskPage::listWanted);
     connect(detail, &DetailView::windowOpened, this, &DeskPage::windowOpened);
+}
+
+QString ListPage::termOf(int row, int column) const
+{
+    if (!m_spec.syntax)
+        return {};
+    return termOfCell(*m_spec.syntax, m_model->columns().at(column), m_model->raw(row, column),
+                      m_session->serverNowUs());
+}
+
+// An action's entry follows its button, which may wait for the selected record to be read.
+void ListPage::extendRowMenu(QMenu* menu, int row, int column)
+{
+    if (m_filterBar) {
+        const QString term = termOf(row, column);
+        const auto narrow = [this, term] {
+            const QString terms = withTerm(m_filterBar->filter(), term);
+            showFiltered(m_scopes ? QString(m_scopes->chosen() + u' ' + terms) : terms);
+        };
+        menu->addAction(tr("Filter by this value"), this, narrow)->setEnabled(!term.isEmpty());
+    }
+    menu->addSeparator();
+    updateActions();
+    for (Button* button : m_actions->findChildren<Button*>(Qt::FindDirectChildrenOnly)) {
+        QAction* entry = menu->addAction(QString(), button, &Button::click);
+        const auto follow = [entry, button] {
+            entry->setText(button->text());
+            entry->setVisible(button->isVisible());
+            entry->setEnabled(button->isEnabled());
+        };
+        follow();
+        connect(this, &DeskPage::statusChanged, entry, follow);
+    }
 }
 
 void ListPage::showInspector(bool shown)

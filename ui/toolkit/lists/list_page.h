@@ -62,6 +62,8 @@ public:
     void showColumnsBelow(const QWidget* anchor);
     void exportList(); // all rows that match the filter
     QString filter() const;
+    // The term that finds the rows with this cell's value; empty if there is none. See cell_filter.h for the default.
+    virtual QString termOf(int row, int column) const;
     const PageHeader& header() const { return m_header; }
     RecordTable* table() const { return m_table; }
     KeysetModel* model() const { return m_model; }
@@ -113,6 +115,7 @@ private:
     void buildTable();
     void buildFilters();
     void connectDetail();
+    void extendRowMenu(QMenu* menu, int row, int column);
     void showInspector(bool shown);
     void addShortcut(const QString& key, const std::function<void()>& handler);
     void refreshIfShown();

@@ -5,6 +5,7 @@
 #include "tests/support/ui_misread.h"
 #include "tests/ui/toolkit/widgets/sample_records.h"
 #include "ui/toolkit/widgets/inputs/controls.h"
+#include "ui/toolkit/widgets/tables/column_widths.h"
 #include "ui/toolkit/widgets/tables/record_table.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 #include "ui/toolkit/widgets/tables/table_notice.h"
@@ -399,6 +400,16 @@ private Q_SLOTS:
         desk.table.resize(900, 400);
         QCoreApplication::processEvents();
         QVERIFY(desk.table.isColumnShown(u"merchant"_s));
+    }
+    void spareWidthCompletesCutColumnsFirst()
+    {
+        const QVector<ColumnNeed> needs{{.least = 100, .whole = 100, .usual = 150},
+                                        {.least = 100, .whole = 300, .usual = 100, .dropOrder = 1},
+                                        {.least = 100, .whole = 120, .usual = 100, .dropOrder = 2, .takesSpare = true}};
+        QCOMPARE(shareWidth(needs, 250), (QVector{100, 150, 0}));
+        QCOMPARE(shareWidth(needs, 400), (QVector{100, 180, 120}));
+        QCOMPARE(shareWidth(needs, 550), (QVector{130, 300, 120}));
+        QCOMPARE(shareWidth(needs, 700), (QVector{150, 300, 250}));
     }
     void columnsAreKeptForTheseColumnsOnly()
     {

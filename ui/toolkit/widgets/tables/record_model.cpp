@@ -129,7 +129,11 @@ QString RecordModel::display(int row, int column) const
     case ColumnKind::State:
     case ColumnKind::Reservation: return wordIn(value);
     case ColumnKind::Age: return words.age(m_nowUs - value.toLongLong());
-    case ColumnKind::Time: return words.inList(value.toLongLong(), m_nowUs);
+    case ColumnKind::Time: {
+        const qint64 us = value.toLongLong();
+        const bool inSeconds = !columns().at(column).showsMilliseconds && words.date(us) == words.date(m_nowUs);
+        return inSeconds ? words.shortTime(us) : words.inList(us, m_nowUs);
+    }
     case ColumnKind::Number: return words.count(value.toLongLong());
     }
     return {};

@@ -54,6 +54,7 @@ struct Column {
     int dropOrder = 0;       // 0 never; else the highest goes first when the page is narrow
     bool secondary = false;  // in ink2: facts that are read after the first ones
     bool whole = false;      // words that are figures, as an account's number: never cut
+    bool showsMilliseconds = true; // of today's times
 };
 
 // In a list of groups, a heading is bold, and the rows beneath it are indented.

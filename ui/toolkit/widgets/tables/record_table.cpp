@@ -3,6 +3,7 @@
 
 #include "ui/toolkit/widgets/inputs/controls.h"
 #include "ui/toolkit/widgets/panels/message_band.h"
+#include "ui/toolkit/widgets/tables/column_widths.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 #include "ui/toolkit/widgets/tables/table_notice.h"
 #include "ui/toolkit/widgets/text/format.h"
@@ -17,6 +18,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace tekil::ui {
@@ -44,6 +46,16 @@ RecordHeader* headOf(const RecordView* view)
     return static_cast<RecordHeader*>(view->horizontalHeader());
 }
 
+// Never less than the text's width. Adding up its characters is many times faster than shaping it.
+int roughWidth(const QFontMetricsF& metrics, const QString& text)
+{
+    constexpr qreal kLetterSpacing = 0.05;
+    qreal width = 1;
+    for (const QChar character : text)
+        width += metrics.horizontalAdvance(character) + kLetterSpacing;
+    return static_cast<int>(std::ceil(width));
+}
+
 } // namespace
 
 RecordTable::RecordTable(const QString& accessibleName, QWidget* parent)
@@ -56,10 +68,12 @@ RecordTable::RecordTable(const QString& accessibleName, QWidget* parent)
     column->setSpacing(0);
     column->addWidget(m_failure);
     column->addWidget(m_main, 1);
+    column->addWidget(m_newRows, 0, Qt::AlignHCenter);
     m_failure->hide();
     m_notice->hide();
     m_newRows->hide();
     m_newRows->setWeight(Button::Weight::Primary);
+    m_newRows->setLineIcon(Icon::ChevronUp);
     m_newRows->setFocusPolicy(Qt::TabFocus);
     m_main->setAccessibleName(accessibleName);
     setFocusProxy(m_main);
@@ -106,6 +120,7 @@ void RecordTable::makeViews()
             if (QGuiApplication::keyboardModifiers() == Qt::NoModifier)
                 m_lost.clear();
         });
+        connect(view, &RecordView::menuRequested, this, [this, view](const QPoint& at) { showRowMenu(view, at); });
         headOf(view)->setContextMenuPolicy(Qt::CustomContextMenu);
         connect(headOf(view), &QWidget::customContextMenuRequested, this,
                 [this, view](const QPoint& at) { columnMenu()->popup(headOf(view)->mapToGlobal(at)); });
@@ -129,8 +144,7 @@ void RecordTable::setModel(RecordModel* model)
     m_frozen->setSelectionModel(m_main->selectionModel());
     connectModel();
     connectHeaders();
-    applyColumns();
-    fitFigures(0, m_model->rowCount() - 1);
+    measureAllRows();
     showStatus();
 }
 
@@ -151,14 +165,14 @@ void RecordTable::connectModel()
 {
     using Model = QAbstractItemModel;
     connect(m_model, &Model::rowsInserted, this, [this](const QModelIndex&, int first, int last) {
-        fitFigures(first, last);
+        measureRows(first, last);
         restorePlace();
         reselect(first, last);
         showStatus();
     });
     connect(m_model, &Model::rowsRemoved, this, [this] {
         if (m_model->rowCount() == 0)
-            m_longest.clear();
+            m_content.clear();
         restorePlace();
         showStatus();
     });
@@ -166,8 +180,7 @@ void RecordTable::connectModel()
     connect(m_model, &Model::modelReset, this, &RecordTable::restoreIds);
     connect(m_model, &Model::dataChanged, this,
             [this](const QModelIndex& from, const QModelIndex& to, const QVector<int>& roles) {
-                if (from.column() != to.column() || isFigure(m_model->columns().at(to.column())))
-                    fitFigures(from.row(), to.row());
+                measureRows(from.row(), to.row(), from.column() == to.column() ? to.column() : -1);
                 if (!roles.isEmpty() && !roles.contains(RawRole))
                     return;
                 for (int column = from.column(); column <= to.column(); ++column)
@@ -261,6 +274,11 @@ QString RecordTable::settingsKey() const
     return u"tables/%1/%2"_s.arg(m_stateKey, QString::fromLatin1(digest.toHex().left(12)));
 }
 
+bool RecordTable::hasStoredState() const
+{
+    return QSettings().contains(settingsKey());
+}
+
 void RecordTable::saveState()
 {
     if (m_stateKey.isEmpty())
@@ -304,28 +322,37 @@ void RecordTable::resetColumns()
     m_save.start();
 }
 
-// What the widest figure needs: its column is not narrower, unless the reader made it so.
-void RecordTable::fitFigures(int first, int last)
+// Columns only grow while rows come and go, so that the table stays still. An age changes every second, and keeps its
+// declared width.
+void RecordTable::measureRows(int first, int last, int onlyColumn)
 {
-    const QFontMetrics metrics(faceFont(Face::Body));
-    bool wider = false;
+    bool isWider = false;
     for (int column = 0; column < m_model->columns().size(); ++column) {
-        if (!isFigure(m_model->columns().at(column)))
+        const Column& about = m_model->columns().at(column);
+        if (about.kind == ColumnKind::Age || (onlyColumn >= 0 && column != onlyColumn))
             continue;
-        QString& longest = m_longest[m_model->columns().at(column).id];
+        const QFontMetricsF plain(cellFont(about, RowRank::Plain)), heading(cellFont(about, RowRank::Heading));
         for (int row = first; row <= last; ++row) {
+            const RowRank rank = m_model->rank(row);
             const QString text = m_model->index(row, column).data().toString();
-            const bool hasWords = !text.isEmpty() && text.front().isLetter(); // only digits all have one width
-            if (text == longest
-                || (hasWords ? metrics.horizontalAdvance(text) <= metrics.horizontalAdvance(longest)
-                             : text.size() <= longest.size()))
+            const int width = roughWidth(rank == RowRank::Heading ? heading : plain, text) + indentOf(about, rank);
+            if (width <= m_content.value(about.id))
                 continue;
-            longest = text;
-            wider = true;
+            m_content.insert(about.id, width);
+            isWider = true;
         }
     }
-    if (wider)
+    if (isWider)
         applyColumns();
+}
+
+void RecordTable::measureAllRows()
+{
+    if (!m_model)
+        return;
+    m_content.clear();
+    measureRows(0, m_model->rowCount() - 1);
+    applyColumns();
 }
 
 void RecordTable::setDensity(Density density)
@@ -434,15 +461,42 @@ void RecordTable::clearSelection()
     select({});
 }
 
-int RecordTable::widthOf(int column) const
+ColumnNeed RecordTable::needOf(int column) const
 {
     const Column& about = m_model->columns().at(column);
+    if (m_hidden.contains(about.id))
+        return {};
+    // A column that the reader sized or chose stays, and the table scrolls sideways.
     if (m_widths.contains(about.id))
-        return m_widths.value(about.id);
-    const QFont font = faceFont(Face::Body, about.kind == ColumnKind::Money ? QFont::Medium : QFont::Normal);
+        return {.least = m_widths.value(about.id)};
+    ColumnNeed need{.least = px(about.width),
+                    .usual = px(about.width),
+                    .dropOrder = about.dropOrder,
+                    .takesSpare = takesSpare(column)};
+    if (about.kind == ColumnKind::Currency)
+        return need;
     const int edges = leftPadding(*m_main->horizontalHeader(), column) + px(8) + 1;
-    const int marks = about.kind == ColumnKind::State ? px(40) : 0; // its shape, and a pending request's
-    return std::max(px(about.width), QFontMetrics(font).horizontalAdvance(m_longest.value(about.id)) + edges + marks);
+    const bool hasShape = about.kind == ColumnKind::State || about.kind == ColumnKind::Reservation;
+    const int marks = hasShape ? px(40) : 0; // its shape, and a pending request's
+    const int title = QFontMetrics(faceFont(Face::Second, QFont::DemiBold)).horizontalAdvance(about.title)
+                      + (about.sortable ? px(18) : 0);
+    need.whole = std::max({px(32), title + edges, m_content.value(about.id) + marks + edges});
+    if (about.kind != ColumnKind::Age)
+        need.least = isFigure(about) ? need.whole : std::min(need.least, need.whole);
+    return need;
+}
+
+// Without a filling column, spare width follows the last one. If that is right-aligned, all share it instead.
+bool RecordTable::takesSpare(int column) const
+{
+    const QVector<Column>& columns = m_model->columns();
+    if (!m_widths.isEmpty() || columns.at(column).kind == ColumnKind::Currency)
+        return false;
+    if (!m_filling.isEmpty())
+        return columns.at(column).id == m_filling;
+    const auto last = std::find_if(columns.rbegin(), columns.rend(),
+                                   [this](const Column& one) { return !m_hidden.contains(one.id); });
+    return last != columns.rend() && isRightAligned(last->kind) && !columns.at(column).frozen;
 }
 
 void RecordTable::applyColumns()
@@ -456,34 +510,21 @@ void RecordTable::applyColumns()
         if (columns.at(i).kind == ColumnKind::Currency)
             m_hidden.contains(columns.at(i - 1).id) ? void(m_hidden.insert(columns.at(i).id))
                                                     : void(m_hidden.remove(columns.at(i).id));
+    QVector<ColumnNeed> needs;
+    for (int i = 0; i < columns.size(); ++i)
+        needs << needOf(i);
+    const QVector<int> widths = shareWidth(needs, m_main->viewport()->width());
     m_dropped.clear();
-    int needed = 0;
-    QVector<int> candidates;
     for (int i = 0; i < columns.size(); ++i) {
-        if (m_hidden.contains(columns.at(i).id))
-            continue;
-        needed += widthOf(i);
-        // A column that the reader sized or chose stays, and the table scrolls sideways.
-        if (columns.at(i).dropOrder > 0 && !m_widths.contains(columns.at(i).id))
-            candidates << i;
-    }
-    std::sort(candidates.begin(), candidates.end(),
-              [&](int a, int b) { return columns.at(a).dropOrder > columns.at(b).dropOrder; });
-    for (const int column : candidates) {
-        if (needed <= m_main->viewport()->width())
-            break;
-        m_dropped.insert(columns.at(column).id);
-        needed -= widthOf(column);
-    }
-    const int spare = m_widths.isEmpty() ? std::max(0, m_main->viewport()->width() - needed - px(8)) : 0;
-    for (int i = 0; i < columns.size(); ++i) {
-        const bool hidden = m_hidden.contains(columns.at(i).id) || m_dropped.contains(columns.at(i).id);
+        const bool hidden = widths.at(i) == 0;
+        if (hidden && !m_hidden.contains(columns.at(i).id))
+            m_dropped.insert(columns.at(i).id);
         m_main->setColumnHidden(i, hidden);
         m_frozen->setColumnHidden(i, hidden || !columns.at(i).frozen);
         if (!hidden)
-            m_main->setColumnWidth(i, widthOf(i) + (columns.at(i).id == m_filling ? spare : 0));
+            m_main->setColumnWidth(i, widths.at(i));
         if (!hidden && columns.at(i).frozen)
-            m_frozen->setColumnWidth(i, widthOf(i));
+            m_frozen->setColumnWidth(i, widths.at(i));
     }
     m_laying = false;
     layoutFrozen();
@@ -505,10 +546,6 @@ void RecordTable::layoutFrozen()
     const QRect body(m_main->x(), m_main->y() + head, m_main->width(), m_main->height() - head);
     m_notice->setGeometry(body);
     m_notice->raise();
-    const QSize chip = m_newRows->sizeHint();
-    // On the header, where it neither hides a row nor takes a click that was meant for one.
-    m_newRows->setGeometry(body.right() - px(4) - chip.width(), m_main->y() + px(2), chip.width(), px(24));
-    m_newRows->raise();
 }
 
 bool RecordTable::isColumnShown(const QString& columnId) const
@@ -575,8 +612,11 @@ void RecordTable::fillColumnMenu(QMenu* menu)
         action->setChecked(isColumnShown(column.id));
         action->setEnabled(column.hideable);
         connect(action, &QAction::toggled, this, [this, id = column.id](bool on) {
-            if (on)
-                m_widths.insert(id, widthOf(m_model->columnOf(id)));
+            if (on) {
+                m_hidden.remove(id);
+                const ColumnNeed need = needOf(m_model->columnOf(id));
+                m_widths.insert(id, std::max({need.least, need.whole, need.usual}));
+            }
             setColumnHidden(id, !on);
         });
     }
@@ -593,6 +633,31 @@ void RecordTable::copySelection(bool csvWithHeader)
     QGuiApplication::clipboard()->setText(csvWithHeader ? csvOf(*m_model, rows, columns)
                                                         : tsvOf(*m_model, rows, columns));
     Q_EMIT copied(static_cast<int>(rows.size()));
+}
+
+QMenu* RecordTable::rowMenu(int row, int column)
+{
+    if (!m_rowMenu)
+        m_rowMenu = new QMenu(this);
+    m_rowMenu->clear();
+    if (!m_main->selectionModel()->isRowSelected(row))
+        m_main->goToRow(row);
+    const QVariant raw = m_model->raw(row, column);
+    const QString value = raw.typeId() == QMetaType::QString ? raw.toString() : m_model->sheetText(row, column);
+    QAction* copy = m_rowMenu->addAction(tr("Copy value"), this,
+                                         [value] { QGuiApplication::clipboard()->setText(value); });
+    copy->setEnabled(raw.isValid());
+    m_rowMenu->addAction(tr("Copy selected rows"), this, [this] { copySelection(false); });
+    Q_EMIT rowMenuFilled(m_rowMenu, row, column);
+    return m_rowMenu;
+}
+
+void RecordTable::showRowMenu(RecordView* view, const QPoint& at)
+{
+    const int row = view->rowAt(at.y()), column = view->columnAt(at.x());
+    const QPoint place = view->viewport()->mapToGlobal(at);
+    if (row >= 0 && column >= 0)
+        rowMenu(row, column)->popup(place);
 }
 
 void RecordTable::onHover(int row)
@@ -687,9 +752,7 @@ void RecordTable::captureIds()
 void RecordTable::restoreIds()
 {
     reselect(0, m_model->rowCount() - 1);
-    m_longest.clear();
-    applyColumns();
-    fitFigures(0, m_model->rowCount() - 1);
+    measureAllRows();
     m_main->settleGeometry();
     m_main->verticalScrollBar()->setValue(m_placeRow);
     showStatus();
@@ -749,13 +812,11 @@ void RecordTable::changeEvent(QEvent* event)
     if (event->type() == QEvent::ApplicationFontChange) {
         m_widths.clear();
         setDensity(m_density);
-        applyColumns();
+        measureAllRows();
     }
     if (event->type() == QEvent::LanguageChange) {
         m_newWords = true;
-        m_longest.clear(); // a date of the same length may be wider now
-        if (m_model)
-            fitFigures(0, m_model->rowCount() - 1);
+        measureAllRows();
         m_retry->setText(tr("Try again"));
         showStatus();
         m_main->viewport()->update();

@@ -18,6 +18,7 @@ namespace tekil::ui {
 
 class Button;
 class ChangeMarks;
+struct ColumnNeed;
 class MessageBand;
 class RecordHeader;
 class RecordView;
@@ -45,6 +46,7 @@ public:
 
     // Order, widths and hidden columns are kept in QSettings under this name and a hash of the column ids.
     void setStateKey(const QString& page);
+    bool hasStoredState() const;
     void resetColumns();
     // Spare width goes to this column instead of the last one, until the reader sizes a column.
     void setFillingColumn(const QString& columnId) { m_filling = columnId; }
@@ -73,6 +75,9 @@ public:
     bool isAiming() const { return m_aim.isActive(); }
 
     void copySelection(bool csvWithHeader);
+    QMenu* rowMenu(int row, int column); // the context menu of a cell, filled anew
+    // "Show new" stands below the rows, unless the caller adds it to a layout of its own.
+    Button* newRowsButton() const { return m_newRows; }
 
     RecordView* mainView() const { return m_main; }
     RecordView* frozenView() const { return m_frozen; }
@@ -86,6 +91,7 @@ Q_SIGNALS:
     void copied(int rows);
     void emptyActionRequested();
     void aimEnded();
+    void rowMenuFilled(QMenu* menu, int row, int column); // a receiver may add its own entries
 
 protected:
     bool event(QEvent* event) override;
@@ -101,13 +107,16 @@ private:
     bool isNewWord(int column) const;
     void layoutFrozen();
     void applyColumns();
-    void fitFigures(int first, int last);
+    void measureRows(int first, int last, int onlyColumn = -1);
+    void measureAllRows();
     void fillColumnMenu(QMenu* menu);
     void restoreState();
     void saveState();
     QString settingsKey() const;
     int rowHeight() const;
-    int widthOf(int column) const;
+    ColumnNeed needOf(int column) const;
+    bool takesSpare(int column) const;
+    void showRowMenu(RecordView* view, const QPoint& at);
     QVector<int> columnsInOrder() const;
     void onHeaderClicked(int column);
     void onHover(int row);
@@ -131,6 +140,7 @@ private:
     TableNotice* m_notice;
     Button* m_newRows;
     QMenu* m_columnMenu = nullptr;
+    QMenu* m_rowMenu = nullptr;
     QString m_stateKey, m_filling;
     EmptyText m_empty;
     Density m_density = Density::Normal;
@@ -138,7 +148,7 @@ private:
     QSet<QString> m_hidden;  // by the reader
     QSet<QString> m_dropped; // for want of room
     QHash<QString, int> m_widths; // by the reader
-    QHash<QString, QString> m_longest; // figures, by column
+    QHash<QString, int> m_content; // the width of each column's widest text
     bool m_newWords = false; // the language has changed, and the rows that say so are on their way
     QSet<QString> m_lost; // selected rows that are not in the window and may come back
     QString m_lostCurrent;

@@ -19,16 +19,6 @@ namespace {
 
 constexpr int kMarkMs = 2000;
 
-QFont fontOf(const Column& column, bool attention)
-{
-    switch (column.kind) {
-    case ColumnKind::Id: return faceFont(Face::Mono, attention ? QFont::Bold : QFont::Normal);
-    case ColumnKind::Key: return faceFont(Face::Mono);
-    case ColumnKind::Money: return faceFont(Face::Body, QFont::Medium);
-    default: return faceFont(Face::Body);
-    }
-}
-
 QColor inkOf(const Column& column, bool attention, const Tokens& t)
 {
     switch (column.kind) {
@@ -64,6 +54,23 @@ void ChangeMarks::mark(const QString& recordId, int column)
 bool ChangeMarks::isMarked(const QString& recordId, int column) const
 {
     return !m_until.isEmpty() && m_until.contains(recordId + u'/' + QString::number(column));
+}
+
+QFont cellFont(const Column& column, RowRank rank)
+{
+    const bool isHeading = rank == RowRank::Heading;
+    switch (column.kind) {
+    case ColumnKind::Id:
+    case ColumnKind::Key: return faceFont(Face::Mono);
+    case ColumnKind::Money: return faceFont(Face::Body, isHeading ? QFont::Bold : QFont::Medium);
+    case ColumnKind::Text: return faceFont(Face::Body, isHeading ? QFont::Bold : QFont::Normal);
+    default: return faceFont(Face::Body);
+    }
+}
+
+int indentOf(const Column& column, RowRank rank)
+{
+    return rank == RowRank::Nested && column.kind == ColumnKind::Text ? px(16) : 0;
 }
 
 int leftPadding(const QHeaderView& header, int logicalIndex)
@@ -111,8 +118,7 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
     const int baseline = baselineOf(option.rect);
     const int left = column.kind == ColumnKind::Currency ? px(2)
                                                          : leftPadding(*view->horizontalHeader(), index.column());
-    const int indent = rank == RowRank::Nested && column.kind == ColumnKind::Text ? px(16) : 0;
-    const QRect cell = option.rect.adjusted(left + indent, 0, -px(8), 0);
+    const QRect cell = option.rect.adjusted(left + indentOf(column, rank), 0, -px(8), 0);
     if (column.kind == ColumnKind::State || column.kind == ColumnKind::Reservation)
         paintState(*painter, cell, baseline, index, t);
     else
@@ -156,9 +162,8 @@ void RecordDelegate::paintText(QPainter& painter, const QRect& cell, int baselin
                                const Column& column, const Tokens& t) const
 {
     const bool attention = column.kind == ColumnKind::Id && index.data(AttentionRole).toBool();
-    const bool isHeading = static_cast<const RecordModel*>(index.model())->rank(index.row()) == RowRank::Heading
-                           && (column.kind == ColumnKind::Text || column.kind == ColumnKind::Money);
-    const QFont font = isHeading ? faceFont(Face::Body, QFont::Bold) : fontOf(column, attention);
+    const RowRank rank = static_cast<const RecordModel*>(index.model())->rank(index.row());
+    const QFont font = attention ? faceFont(Face::Mono, QFont::Bold) : cellFont(column, rank);
     const QFontMetricsF metrics(font);
     // References and the names of files and accounts differ at the end.
     const bool isReference = column.id == u"invoice" || column.id == u"reference";
@@ -430,6 +435,16 @@ void RecordView::mouseDoubleClickEvent(QMouseEvent* event)
     const int row = rowAt(event->position().toPoint().y());
     if (row >= 0 && event->button() == Qt::LeftButton)
         Q_EMIT activatedRow(row);
+}
+
+// The menu key means the current row.
+void RecordView::contextMenuEvent(QContextMenuEvent* event)
+{
+    if (event->reason() == QContextMenuEvent::Mouse)
+        Q_EMIT menuRequested(event->pos());
+    else if (const QModelIndex current = currentIndex(); current.isValid())
+        Q_EMIT menuRequested(
+            QPoint(std::max(0, visualRect(current).center().x()), rowRect(current.row()).center().y()));
 }
 
 void RecordView::leaveEvent(QEvent* event)

@@ -95,6 +95,7 @@ Q_SIGNALS:
     void activatedRow(int row);
     void windowRow(int row); // Ctrl+Enter: in a window of its own
     void copyRequested(bool withHeader);
+    void menuRequested(const QPoint& at); // in the viewport
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -102,6 +103,7 @@ protected:
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
     void focusOutEvent(QFocusEvent* event) override;
@@ -119,6 +121,8 @@ private:
     int m_hoverRow = -1;
 };
 
+QFont cellFont(const Column& column, RowRank rank);
+int indentOf(const Column& column, RowRank rank);
 // The first and last cell of a row stand 16 px from the edge, the others 8.
 int leftPadding(const QHeaderView& header, int logicalIndex);
 
