@@ -18,14 +18,13 @@ constexpr std::int64_t kStaleUs = 10'000'000;
 
 PolledPage::PolledPage(Session* session, QWidget* parent)
     : DeskPage(parent), m_session(session), m_head(new QHBoxLayout), m_body(new QVBoxLayout(this)),
-      m_title(new PageTitle), m_subtitle(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
+      m_title(new PageTitle), m_subtitle(m_title->makeSubtitle()),
       m_failure(new MessageBand(MessageBand::Kind::Failed)), m_hatch(new Hatch(this))
 {
     m_head->setContentsMargins(px(16), px(12), px(16), px(8));
     m_head->setSpacing(px(8));
     m_head->addStrut(px(28));
     m_head->addWidget(m_title);
-    m_subtitle->setElided(true);
     m_head->addWidget(m_subtitle, 1);
     m_body->setContentsMargins(0, 0, 0, 0);
     m_body->setSpacing(0);

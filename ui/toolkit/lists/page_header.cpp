@@ -24,15 +24,13 @@ protected:
 } // namespace
 
 PageHeader::PageHeader(DeskPage* page)
-    : widget(new HeaderRow), row(new QHBoxLayout(widget)), title(new PageTitle),
-      subtitle(new Label({}, Face::Body, QFont::Normal, Ink::Second)), columns(new Button({})),
-      exportButton(new Button({}))
+    : widget(new HeaderRow), row(new QHBoxLayout(widget)), title(new PageTitle), subtitle(title->makeSubtitle()),
+      columns(new Button({})), exportButton(new Button({}))
 {
     row->setContentsMargins(px(16), px(12), px(16), px(8));
     row->setSpacing(px(8));
     row->addStrut(px(28));
     row->addWidget(title);
-    subtitle->setElided(true);
     row->addWidget(subtitle, 100);
     row->addStretch(1); // while the subtitle is hidden
     exportButton->setLineIcon(Icon::Export);

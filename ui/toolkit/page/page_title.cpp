@@ -10,6 +10,13 @@ PageTitle::PageTitle() : m_label(new Label({}, Face::Title, QFont::Bold))
     layout()->setContentsMargins(0, 0, 0, 0);
 }
 
+Label* PageTitle::makeSubtitle()
+{
+    m_subtitle = new Label({}, Face::Second, QFont::Normal, Ink::Third);
+    m_subtitle->setElided(true);
+    return m_subtitle;
+}
+
 void PageTitle::showTabs(const QVector<DeskPage*>& pages, qsizetype own, bool withBadges)
 {
     if (!m_tabs) {
@@ -19,6 +26,8 @@ void PageTitle::showTabs(const QVector<DeskPage*>& pages, qsizetype own, bool wi
             m_tabs->add(page->word());
         m_tabs->setCurrentIndex(static_cast<int>(own));
         m_label->hide();
+        if (m_subtitle)
+            m_subtitle->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
         layout()->addWidget(m_tabs);
         // Each page has its own bar, which always marks that page.
         connect(m_tabs, &QTabBar::currentChanged, this, [this, own](int tab) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/toolkit/page/desk_page.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 #include "ui/toolkit/widgets/inputs/count_tabs.h"
 
 namespace tekil::ui {
@@ -12,6 +13,8 @@ public:
     PageTitle();
     void setText(const QString& text) { m_label->setText(text); }
     QString text() const { return m_label->text(); }
+    // For the page to place after the title. Beside tabs it moves to the far end, where nobody takes it for one.
+    Label* makeSubtitle();
     void showTabs(const QVector<DeskPage*>& pages, qsizetype own, bool withBadges);
     CountTabs* tabs() const { return m_tabs; } // null for a plain title
 
@@ -20,6 +23,7 @@ Q_SIGNALS:
 
 private:
     Label* m_label;
+    Label* m_subtitle = nullptr;
     CountTabs* m_tabs = nullptr;
 };
 
