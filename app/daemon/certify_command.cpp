@@ -54,7 +54,7 @@ bool confirmsTestAccount(const providers::ProviderRow& provider)
 const char* verdictName(Verdict verdict, bool json)
 {
     switch (verdict) {
-    case Verdict::Held: return "held";
+    case Verdict::Held: return json ? "held" : "passed";
     case Verdict::Failed: return "failed";
     case Verdict::NotChecked: return json ? "not_checked" : "not checked";
     }
@@ -68,12 +68,36 @@ void printFinding(Finding finding)
     std::fflush(stdout);
 }
 
+std::int64_t countOf(const std::vector<Finding>& findings, Verdict verdict)
+{
+    return std::ranges::count(findings, verdict, &Finding::verdict);
+}
+
+std::string_view resultOf(const std::vector<Finding>& findings)
+{
+    return isInterrupted ? "interrupted" : countOf(findings, Verdict::Failed) > 0 ? "failed" : "passed";
+}
+
+// The console shows this entry as the provider's last certification. The details stay out: they quote the provider.
+Result<void> auditResult(db::Connection& owner, const std::string& name, const std::vector<Finding>& findings)
+{
+    std::string failed;
+    for (const Finding& finding : findings)
+        if (finding.verdict == Verdict::Failed)
+            failed.append(failed.empty() ? "" : ", ").append(finding.check);
+    const std::string facts = JsonWriter()
+                                  .member("result", resultOf(findings))
+                                  .number("passed", countOf(findings, Verdict::Held))
+                                  .number("failed", countOf(findings, Verdict::Failed))
+                                  .number("notChecked", countOf(findings, Verdict::NotChecked))
+                                  .member("failedChecks", failed)
+                                  .take();
+    return audit::writeAct(owner, {"owner", runBy(), "provider.certify_result", "provider " + name, facts});
+}
+
 int printSummary(const std::string& name, const std::vector<Finding>& findings, bool json)
 {
-    const auto count = [&findings](Verdict verdict) {
-        return std::ranges::count(findings, verdict, &Finding::verdict);
-    };
-    const std::string_view result = isInterrupted ? "interrupted" : count(Verdict::Failed) > 0 ? "failed" : "passed";
+    const std::string_view result = resultOf(findings);
     std::string checks;
     for (const Finding& finding : findings) {
         JsonWriter check;
@@ -81,8 +105,8 @@ int printSummary(const std::string& name, const std::vector<Finding>& findings, 
         checks.append(checks.empty() ? "" : ",").append(check.member("detail", finding.detail).take());
     }
     tell(json, JsonWriter().member("name", name).member("result", result).raw("checks", "[" + checks + "]").take(),
-         fmt::format("{}: {} ({} held, {} failed, {} not checked)", name, result, count(Verdict::Held),
-                     count(Verdict::Failed), count(Verdict::NotChecked)));
+         fmt::format("{}: {} ({} passed, {} failed, {} not checked)", name, result, countOf(findings, Verdict::Held),
+                     countOf(findings, Verdict::Failed), countOf(findings, Verdict::NotChecked)));
     return result == "passed" ? 0 : 1;
 }
 
@@ -146,8 +170,11 @@ int certifyProvider(db::Connection& owner, const CommandContext& context, const 
             printFinding(finding);
     };
     catchInterruption();
-    const auto done = certify::runChecks(owner, *sender, *options);
-    return done ? printSummary(given.name, findings, context.json) : fail(done.error());
+    if (const auto done = certify::runChecks(owner, *sender, *options); !done)
+        return fail(done.error());
+    const auto stored = auditResult(owner, given.name, findings);
+    const int status = printSummary(given.name, findings, context.json);
+    return stored ? status : fail(stored.error());
 }
 
 } // namespace

@@ -70,3 +70,28 @@ as $$
     select e.id, e.settings from tekil.setup_entry e where e.noun = setup_entries.noun
 $$;
 grant execute on function console.setup_entries(text) to tekil_support, tekil_auditor, tekil_admin;
+
+-- The names of the merchants and the providers.
+create view console.party as
+select 'merchant' as noun, m.name from tekil.merchant m
+union all
+select 'provider', v.name from tekil.provider v;
+grant select on console.party to tekil_support, tekil_auditor, tekil_admin;
+
+-- The webhooks that are pending or parked. Unlike console.message, it finds a merchant's by an index.
+create view console.undelivered_webhook as
+select m.name as merchant, d.state
+  from tekil.webhook_delivery d join tekil.merchant m on m.merchant_id = d.merchant_id;
+grant select on console.undelivered_webhook to tekil_support, tekil_auditor, tekil_admin;
+
+-- The last run of "provider certify" for each provider that has had one, from its entry in the audit log.
+-- `result` is passed, failed or interrupted.
+create view console.provider_certification as
+select v.name as provider, l.facts ->> 'result' as result, (extract(epoch from l.at) * 1000000)::bigint as ended_us,
+       (l.facts ->> 'passed')::int as passed, (l.facts ->> 'failed')::int as failed,
+       (l.facts ->> 'notChecked')::int as not_checked, l.facts ->> 'failedChecks' as failed_checks
+  from tekil.provider v
+ cross join lateral (select x.at, x.facts from tekil.audit_log x
+                      where x.subject = 'provider ' || v.name and x.act = 'provider.certify_result'
+                      order by x.entry_id desc limit 1) l;
+grant select on console.provider_certification to tekil_support, tekil_auditor, tekil_admin;

@@ -226,9 +226,14 @@ private Q_SLOTS:
             addProvider("test-" + kind, kind, secret);
             m_lab->script(JsonWriter().member("secret", secret).boolean("managedPayments", true).take());
             const Certificate result = certify("test-" + kind, {"--wait", "1ms"});
-            QVERIFY2(result.says("held         charge ") && result.says("not checked  paid-checkout ")
+            QVERIFY2(result.says("passed       charge ") && result.says("not checked  paid-checkout ")
                          && result.says(kind + ": passed ("),
                      result.output.c_str());
+            const std::string stored = m_lab->owner(
+                "select format('%s (%s passed, %s failed, %s not checked)', result, passed, failed, not_checked)"
+                " from console.provider_certification where provider = 'test-"
+                + kind + "'");
+            QVERIFY2(stored.starts_with("passed (") && result.says(stored), stored.c_str());
         }
     }
 

@@ -70,6 +70,8 @@ const char* patternOf(const QString& action)
         {u"refund.reevaluate"_s,
          QT_TRANSLATE_NOOP("AuditSentence", "%1 marked %2 as failed, based on the provider's stored responses")},
         {u"profile.save"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 saved the settlement profile %2")},
+        {u"provider.certify"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 started the certification of %2")},
+        {u"provider.certify_result"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 finished the certification of %2")},
         {u"provider.events_secret"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 rotated the event secret of %2")},
         {u"provider.settlement"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 changed the settlement settings of %2")},
         {u"secrets.rotate_key"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 rotated the secrets key")},
