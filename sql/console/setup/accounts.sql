@@ -4,7 +4,8 @@ select a.account_id::text,
            'exponent', a.exponent, 'status', a.status, 'availableMinor', a.available_minor)::text,
        (select r.request_id::text from console.action_request r
          where r.kind in ('change_account', 'fund_account') and r.object_id = a.account_id::text
-           and r.state in ('pending', 'approved', 'executing', 'unknown') limit 1)
+           and r.state in ('pending', 'approved', 'executing', 'unknown') limit 1),
+       'account'
   from console.account a
  where a.kind <> 'system'
 {{where}}

@@ -66,7 +66,7 @@ SideRow providerRow(const Reading& reading, const ProviderHealth& provider, cons
 {
     SideRow row{.title = provider.name,
                 .value = figuresText(reading, provider.name, figures ? figures->optionalInt64(1) : std::nullopt),
-                .target = {u"engines"_s}};
+                .target = {u"setup"_s, {}, u"provider/"_s + provider.name}};
     QStringList details;
     if (const std::int64_t unknown = reading.openNow(u"unknown"_s, provider.name); unknown > 0) {
         details << SideText::tr("%1 Unknown").arg(formatter().count(unknown));

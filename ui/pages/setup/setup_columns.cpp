@@ -1,6 +1,7 @@
 #include "ui/pages/setup/setup_columns.h"
 
 #include "ui/records/actions/setup_text.h"
+#include "ui/records/days/account_names.h"
 #include "ui/toolkit/texts/setup_fields.h"
 
 #include <QCoreApplication>
@@ -25,6 +26,14 @@ Column statusColumn()
     return column(u"status"_s, 150, ColumnKind::State);
 }
 
+// The list beside a record is narrow, and keeps only the name and the status.
+QVector<Column> besideRecord(QVector<Column> columns)
+{
+    for (int column = 2; column < columns.size(); ++column)
+        columns[column].dropOrder = column;
+    return columns;
+}
+
 QVariant cell(const SetupEntry& entry, const QString& id)
 {
     return entry.settings[id].isNull() ? QVariant() : QVariant(setupValueText(id, entry.settings[id]));
@@ -39,8 +48,8 @@ QVariant statusCell(const SetupEntry& entry)
 
 QVector<Column> merchantColumns()
 {
-    return {column(u"name"_s, 160), statusColumn(), column(u"provider"_s, 140), column(u"defaultAccountId"_s, 130),
-            column(u"limit"_s, 130)};
+    return besideRecord({column(u"name"_s, 130), statusColumn(), column(u"provider"_s, 140),
+                         column(u"defaultAccountId"_s, 130), column(u"limit"_s, 130)});
 }
 
 QVector<QVariant> merchantCells(const SetupEntry& entry)
@@ -51,8 +60,8 @@ QVector<QVariant> merchantCells(const SetupEntry& entry)
 
 QVector<Column> providerColumns()
 {
-    return {column(u"name"_s, 130), statusColumn(), column(u"providerKind"_s, 160), column(u"connection"_s, 150),
-            column(u"url"_s, 220)};
+    return besideRecord({column(u"name"_s, 130), statusColumn(), column(u"providerKind"_s, 160),
+                         column(u"connection"_s, 150), column(u"url"_s, 220)});
 }
 
 QVector<QVariant> providerCells(const SetupEntry& entry)
@@ -77,7 +86,9 @@ QVector<QVariant> accountCells(const SetupEntry& entry)
     const Amount available{s[u"availableMinor"_s].toInteger(), s[u"exponent"_s].toInt(), s[u"currency"_s].toString()};
     return {entry.id,
             statusCell(entry),
-            cell(entry, u"owner"_s),
+            s[u"accountKind"_s] == u"merchant"_s && s[u"owner"_s].isString()
+                ? QVariant(collectionName(s[u"owner"_s].toString()))
+                : cell(entry, u"owner"_s),
             cell(entry, u"accountKind"_s),
             QVariant::fromValue(available),
             available.currency};
@@ -116,14 +127,20 @@ QVector<QVariant> channelCells(const SetupEntry& entry)
             cell(entry, u"channelUrl"_s)};
 }
 
-QVector<Column> webhookColumns()
+QVector<Column> settingColumns()
 {
-    return {column(u"merchant"_s, 160), statusColumn(), column(u"connection"_s, 150), column(u"webhookUrl"_s, 220)};
+    return {column(u"name"_s, 440),
+            {u"kind"_s, Texts::tr("Kind"), ColumnKind::Text, 150},
+            statusColumn(),
+            {.id = u"value"_s, .title = setupField(u"value"_s).label, .width = 130, .dropOrder = 1}};
 }
 
-QVector<QVariant> webhookCells(const SetupEntry& entry)
+QVector<QVariant> settingCells(const SetupEntry& entry, const QString& kind)
 {
-    return {entry.id, statusCell(entry), cell(entry, u"connection"_s), cell(entry, u"webhookUrl"_s)};
+    if (entry.noun == u"limit"_s)
+        return {actions::limitTitle(entry.id), kind, statusCell(entry),
+                actions::limitValueText(entry.id, entry.settings[u"value"_s])};
+    return {entry.id, kind, statusCell(entry), cell(entry, entry.noun == u"operator"_s ? u"role"_s : u"channelUrl"_s)};
 }
 
 } // namespace tekil::ui::setup

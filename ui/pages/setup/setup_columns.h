@@ -17,7 +17,8 @@ QVector<Column> limitColumns();
 QVector<QVariant> limitCells(const SetupEntry& entry);
 QVector<Column> channelColumns();
 QVector<QVariant> channelCells(const SetupEntry& entry);
-QVector<Column> webhookColumns();
-QVector<QVariant> webhookCells(const SetupEntry& entry);
+// Operators, limits and channels in one list. Their own columns are those of their exports.
+QVector<Column> settingColumns();
+QVector<QVariant> settingCells(const SetupEntry& entry, const QString& kind);
 
 } // namespace tekil::ui::setup

@@ -22,7 +22,7 @@ namespace {
 // The fields that name a new object.
 QStringList nameFields()
 {
-    return {u"name"_s, u"login"_s, u"existingLogin"_s, u"merchant"_s};
+    return {u"name"_s, u"login"_s, u"existingLogin"_s};
 }
 
 QJsonObject initialValues(const SetupEntry& entry, const QJsonObject& draft = {})

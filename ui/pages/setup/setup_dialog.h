@@ -11,7 +11,8 @@ namespace tekil::ui::setup {
 class SetupDialog : public FormDialog {
     Q_OBJECT
 public:
-    // `entry` is empty for an action that adds one. `draft` has the values of a request that was sent back.
+    // `entry` is empty for an action that adds one, except for a webhook's id, which is its merchant.
+    // `draft` has the values of a request that was sent back.
     SetupDialog(Session* session, SetupAction action, SetupEntry entry, QWidget* over, const QJsonObject& draft = {});
     SetupForm* form() const { return m_form; }
     void reject() override;

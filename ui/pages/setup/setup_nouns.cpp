@@ -91,7 +91,7 @@ SetupNoun merchants()
         ids("provider fallbackProvider providers defaultAccountId accountIds doubtfulAccountIds limit rate refunds "
             "withdrawals settledOnly approveAbove dailyLimit apiVersion "
             "events keyCreatedAt readKeyCreatedAt oldKeyExpiresAt"),
-        {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
+        {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add merchant…"),
           Texts::tr("The merchant gets an API key, which is shown once."), ids("name") + formFields("merchant", "add"),
           SecretKind::ApiKey},
          {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"), {}, formFields("merchant", "set")},
@@ -158,11 +158,8 @@ SetupNoun providers()
             Texts::tr("Add the bank or payment service that charges your customers."),
             providerColumns,
             providerCells,
-            ids("providerKind shared merchants url connection connectionDetail connectionTestedAt "
-                "feesPaidBy payoutsTo otherTraffic "
-                "fetchStatus fetchFrom fetchEveryMs fetchedAt fetchFailedAt fetchError fetchErrorDetail apiSecret "
-                "clientCertificate ca proxy "
-                "proxyLogin "
+            ids("providerKind shared merchants url feesPaidBy payoutsTo otherTraffic fetchFrom fetchEveryMs apiSecret "
+                "clientCertificate ca proxy proxyLogin "
                 "rate ratePerMinute simulated capability features paymentMethods publicUrl timeoutMs keyWindowMs "
                 "inquiryGraceMs notFoundFinal maxConcurrency "
                 "definiteRefusals profile cutOff zone folder settlementGraceMs feePercent feeFixed eventSecret "
@@ -172,7 +169,7 @@ SetupNoun providers()
               kind,
               u"add"_s,
               Approval,
-              Texts::tr("Add…"),
+              Texts::tr("Add provider…"),
               {},
               ids("name") + formFields("provider", "add", "address") + ids("givenApiSecret")
                   + formFields("provider", "add", "owners") + formFields("provider", "add", "calls")},
@@ -192,7 +189,7 @@ SetupNoun providers()
               u"test"_s,
               Immediate,
               Texts::tr("Test…"),
-              Texts::tr("An engine sends one status inquiry, which moves no money. The result appears in the list."),
+              Texts::tr("An engine sends one status inquiry, which moves no money. The result appears under Health."),
               {},
               SecretKind::None,
               isExternal},
@@ -210,7 +207,7 @@ SetupNoun providers()
               u"fetch"_s,
               Immediate,
               Texts::tr("Fetch now…"),
-              Texts::tr("New rows appear as a file on the Reconciliation page."),
+              Texts::tr("New rows appear as one of the provider's settlement files."),
               {},
               SecretKind::None,
               isFetching},
@@ -272,13 +269,13 @@ SetupNoun operators()
 {
     const QString kind = u"change_operator"_s;
     return {u"operator"_s,
-            Texts::tr("Operators"),
-            Texts::tr("No operators."),
+            Texts::tr("Operator"),
+            {},
             {},
             operatorColumns,
             operatorCells,
             ids("role external hasLogin createdAt"),
-            {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
+            {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add operator…"),
               Texts::tr("Ask the operator to change the password after signing in."), ids("login role givenPassword"),
               SecretKind::Password},
              {u"adopt"_s, kind, u"adopt"_s, Approval, Texts::tr("Add existing login…"),
@@ -303,8 +300,8 @@ SetupNoun operators()
 SetupNoun limits()
 {
     return {u"limit"_s,
-            Texts::tr("Limits"),
-            Texts::tr("No limits."),
+            Texts::tr("Limit"),
+            {},
             {},
             limitColumns,
             limitCells,
@@ -321,44 +318,45 @@ SetupNoun limits()
 SetupNoun webhooks()
 {
     const QString kind = u"change_webhook"_s;
-    return {u"webhook"_s,
-            Texts::tr("Webhooks"),
-            Texts::tr("No webhooks."),
-            Texts::tr("Add one to notify a merchant of its payments and refunds."),
-            webhookColumns,
-            webhookCells,
-            ids("webhookUrl allowPrivate signingSecret secretCreatedAt oldSecretExpiresAt failingSince lastError "
-                "connection connectionDetail connectionTestedAt"),
-            {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"), Texts::tr("The signing secret is shown once."),
-              ids("merchant") + formFields("webhook", "add", "address"), SecretKind::WebhookSecret},
-             {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"), {}, formFields("webhook", "set", "address")},
-             {u"test"_s, kind, u"test"_s, Immediate, Texts::tr("Test…"),
-              Texts::tr("An engine sends a test event. The result appears in the list.")},
-             {u"resend"_s, kind, u"resend"_s, Immediate, Texts::tr("Resend events…"),
-              Texts::tr("All undelivered events are retried now, including parked ones.")},
-             {u"rotate"_s, kind, u"rotate_secret"_s, Approval, Texts::tr("Rotate signing secret…"),
-              Texts::tr("During the overlap, each webhook carries both signatures."),
-              formFields("webhook", "rotate_secret"), SecretKind::WebhookSecret},
-             {u"remove"_s, kind, u"remove"_s, Approval, Texts::tr("Remove…"),
-              Texts::tr("Undelivered events are discarded.")}}};
+    return {
+        u"webhook"_s,
+        Texts::tr("Webhook"),
+        {},
+        {},
+        nullptr,
+        nullptr,
+        ids("webhookUrl allowPrivate signingSecret secretCreatedAt oldSecretExpiresAt failingSince lastError "
+            "connection connectionDetail connectionTestedAt"),
+        {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add webhook…"), Texts::tr("The signing secret is shown once."),
+          formFields("webhook", "add", "address"), SecretKind::WebhookSecret},
+         {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"), {}, formFields("webhook", "set", "address")},
+         {u"test"_s, kind, u"test"_s, Immediate, Texts::tr("Test…"),
+          Texts::tr("An engine sends a test event. The result appears under Webhook.")},
+         {u"resend"_s, kind, u"resend"_s, Immediate, Texts::tr("Resend events…"),
+          Texts::tr("All undelivered events are retried now, including parked ones.")},
+         {u"rotate"_s, kind, u"rotate_secret"_s, Approval, Texts::tr("Rotate signing secret…"),
+          Texts::tr("During the overlap, each webhook carries both signatures."),
+          formFields("webhook", "rotate_secret"), SecretKind::WebhookSecret},
+         {u"remove"_s, kind, u"remove"_s, Approval, Texts::tr("Remove…"),
+          Texts::tr("Undelivered events are discarded.")}}};
 }
 
 SetupNoun channels()
 {
     const QString kind = u"change_channel"_s;
     return {u"channel"_s,
-            Texts::tr("Notifications"),
-            Texts::tr("No notification channels."),
-            Texts::tr("Add a chat webhook or a mail server to receive alarms and waiting approvals."),
+            Texts::tr("Notification channel"),
+            {},
+            {},
             channelColumns,
             channelCells,
             ids("channelKind channelUrl mailFrom mailTo channelSecret allowPrivate unsent lastSentAt failingSince "
                 "lastError connection connectionDetail connectionTestedAt"),
-            {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
+            {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add notification channel…"),
               Texts::tr("The channel receives alarms and waiting approvals, without customer data."),
               ids("name channelKind channelUrl mailFrom mailTo mailUser mailPassword allowPrivate")},
              {u"test"_s, kind, u"test"_s, Immediate, Texts::tr("Test…"),
-              Texts::tr("An engine sends a test message. The result appears in the list.")},
+              Texts::tr("An engine sends a test message. The result appears with the channel's settings.")},
              {u"remove"_s, kind, u"remove"_s, Approval, Texts::tr("Remove…"),
               Texts::tr("Unsent notifications are discarded.")}}};
 }
@@ -367,7 +365,7 @@ SetupNoun channels()
 
 SetupEntry SetupEntry::from(const Row& row)
 {
-    return {row.text(0), QJsonDocument::fromJson(row.text(1).toUtf8()).object(), row.text(2)};
+    return {row.text(0), QJsonDocument::fromJson(row.text(1).toUtf8()).object(), row.text(2), row.text(3)};
 }
 
 StateWord SetupEntry::status() const

@@ -1,4 +1,4 @@
-// What each tab of the Setup page lists, and which changes it offers.
+// The kinds of entry that the Setup page shows, and the changes that each offers.
 #pragma once
 
 #include "ui/shell/setup/secrets.h"
@@ -13,6 +13,7 @@ struct SetupEntry {
     QString id;
     QJsonObject settings;
     QString requestId = {}; // of an open request
+    QString noun = {};
 
     static SetupEntry from(const Row& row);
     StateWord status() const;
@@ -35,7 +36,7 @@ struct SetupAction {
 struct SetupNoun {
     QString id; // "merchant"
     QString title, empty, emptyNextStep;
-    QVector<Column> (*columns)();
+    QVector<Column> (*columns)(); // null for webhooks, which have no list
     QVector<QVariant> (*cells)(const SetupEntry& entry);
     QStringList facts; // fields for the detail view
     QVector<SetupAction> actions;

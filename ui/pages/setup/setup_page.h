@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/toolkit/db/session.h"
+#include "ui/toolkit/lists/list_page.h"
 #include "ui/toolkit/lists/tabbed_page.h"
 
 namespace tekil::ui::setup {
@@ -10,7 +11,11 @@ class SetupPage : public TabbedPage {
     Q_OBJECT
 public:
     explicit SetupPage(Session* session);
-    void showFiltered(const QString& filter) override; // "tab:channel", or "revise:" and a returned request's id
+    // "tab:" and a noun, "merchant:" or "provider:" and a name, or "revise:" and a returned request's id.
+    void showFiltered(const QString& filter) override;
+    void open(const QString& recordId) override; // "merchant/NAME" or "provider/NAME"
+    bool finds() const override { return true; }
+    void find(const QString& text, std::function<void(const FindAnswer&)> then) override;
 
     QString id() const override { return QStringLiteral("setup"); }
     QString word() const override { return tr("Setup"); }
@@ -18,9 +23,11 @@ public:
 
 private:
     void retranslate() override;
+    ListPage* showListOf(const QString& noun);
     void revise(const Answer& answer);
 
     Session* m_session;
+    quint64 m_find = 0;
 };
 
 } // namespace tekil::ui::setup

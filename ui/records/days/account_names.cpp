@@ -1,6 +1,8 @@
 #include "ui/records/days/account_names.h"
 
 #include <QCoreApplication>
+#include <QJsonDocument>
+#include <QJsonObject>
 
 #include <array>
 
@@ -62,6 +64,15 @@ QString purposeName(const QString& purpose)
     return classText(purpose, &AccountClass::name);
 }
 
+QString purposeNamesJson()
+{
+    QJsonObject names;
+    for (const AccountClass& one : kAccountClasses)
+        if (one.name)
+            names[QLatin1StringView(one.purpose)] = QCoreApplication::translate("AccountClass", one.name);
+    return QString::fromUtf8(QJsonDocument(names).toJson(QJsonDocument::Compact));
+}
+
 QString purposeTitle(const QString& purpose)
 {
     return classText(purpose, &AccountClass::title);
@@ -73,6 +84,15 @@ QString accountTitle(const QString& stored)
         if (const QLatin1StringView english(one.title); stored.startsWith(english))
             return QCoreApplication::translate("AccountClass", one.title) + stored.mid(english.size());
     return stored;
+}
+
+QString collectionName(const QString& stored)
+{
+    const QLatin1StringView ending(" collection");
+    if (!stored.endsWith(ending))
+        return stored;
+    return QCoreApplication::translate("AccountClass", "%1 collection", "a merchant's account")
+        .arg(stored.chopped(ending.size()));
 }
 
 QStringList ownerlessPurposes()

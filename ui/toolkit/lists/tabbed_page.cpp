@@ -28,7 +28,7 @@ void TabbedPage::setTabs(const QVector<DeskPage*>& pages)
             list->header().widget->hide();
         m_tabs->add({});
         m_pages->addWidget(page);
-        m_inspectors->addWidget(page->inspector());
+        m_inspectors->addWidget(page->inspector() ? page->inspector() : new QWidget);
         connect(page, &DeskPage::statusChanged, this, &DeskPage::statusChanged);
         connect(page, &DeskPage::inspectorWanted, this, [this, page](bool shown) {
             if (page == current())
@@ -39,7 +39,9 @@ void TabbedPage::setTabs(const QVector<DeskPage*>& pages)
         connect(page, &DeskPage::windowOpened, this, &DeskPage::windowOpened);
     }
     connect(this, &DeskPage::inspectorWanted, this, [this](bool shown) {
-        if (current()->showsInspector() != shown)
+        if (shown && !current()->inspector())
+            Q_EMIT inspectorWanted(false);
+        else if (current()->showsInspector() != shown)
             Q_EMIT current()->inspectorWanted(shown);
     });
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {

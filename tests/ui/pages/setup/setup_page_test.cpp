@@ -9,9 +9,12 @@
 #include "ui/pages/setup/setup_dialog.h"
 #include "ui/pages/setup/setup_page.h"
 #include "ui/pages/setup/setup_panel.h"
+#include "ui/pages/setup/setup_source.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/news_band.h"
 #include "ui/toolkit/widgets/tables/change_table.h"
+
+#include <QMenu>
 
 using namespace tekil;
 using namespace tekil::test;
@@ -25,8 +28,21 @@ class SetupPageTest : public ConsoleTest {
     setup::SetupPanel* tab(const QString& noun) const
     {
         auto* page = static_cast<setup::SetupPage*>(m_window->page(u"setup"_s));
-        page->tabs()->setCurrentIndex(static_cast<int>(setup::setupNounIds().indexOf(noun)));
+        page->tabs()->setCurrentIndex(static_cast<int>(setup::setupListIds().indexOf(setup::listOfNoun(noun))));
         return static_cast<setup::SetupPanel*>(page->current());
+    }
+    // A button of the list, the entry's primary button, or an entry of its menu.
+    static void choose(const setup::SetupPanel* panel, const QString& name)
+    {
+        Button* button = panel->acts()->button(name);
+        if (button || (button = panel->detail()->findChild<Button*>(name)))
+            return click(button);
+        const Button* more = panel->detail()->acts()->button(u"more"_s);
+        QVERIFY(more->isVisible() && more->isEnabled());
+        Q_EMIT more->menu()->aboutToShow();
+        auto* entry = more->menu()->findChild<QAction*>(name);
+        QVERIFY2(entry, qPrintable(name));
+        entry->trigger();
     }
     setup::SetupDialog* openForm(const QString& noun, const QString& id, const QString& action) const
     {
@@ -34,9 +50,9 @@ class SetupPageTest : public ConsoleTest {
         panel->refreshNow();
         settle();
         if (!id.isEmpty())
-            panel->open(id);
+            panel->open(setup::listOfNoun(noun) == u"settings" ? QString(noun + u'/' + id) : id);
         settle();
-        click(panel->acts()->button(action));
+        choose(panel, noun + u'.' + action);
         auto* dialog = openDialog<setup::SetupDialog>();
         settle(); // the form loads its choices and the key for secrets
         if (dialog && noun == u"provider" && action == u"add") // these have no default
@@ -86,6 +102,7 @@ private Q_SLOTS:
                                                 {u"limit"_s, u"1,500.50"_s}};
         QTest::newRow("third form of a provider")
             << u"provider/bank/settlement"_s << Values{{u"feePercent"_s, u"2.5"_s}, {u"feeFixed"_s, u"0"_s}};
+        QTest::newRow("new webhook") << u"webhook/shop/add"_s << Values{{u"webhookUrl"_s, u"https://shop.example/h"_s}};
         QTest::newRow("funding") << u"account/101/fund"_s << Values{{u"amount"_s, u"1,250.50"_s}};
         QTest::newRow("role") << u"operator/support1/role"_s << Values{{u"role"_s, u"operations"_s}};
         QTest::newRow("limit") << u"limit/alarm_unknown_count/edit"_s << Values{{u"value"_s, u"2500"_s}};
@@ -181,9 +198,8 @@ private Q_SLOTS:
         QCOMPARE(m_console->sql("select count(*) from tekil.account where is_wallet and owner_name is null"), "1");
         for (const QString& action : {u"revokeOld"_s, u"revokeAll"_s, u"disable"_s, u"enable"_s})
             change(u"merchant"_s, u"kiosk"_s, action);
-        const QString secret = change(
-            u"webhook"_s, {}, u"add"_s,
-            {{u"merchant"_s, u"kiosk"_s}, {u"webhookUrl"_s, u"https://kiosk.example/h?t=1"_s}});
+        const QString secret = change(u"webhook"_s, u"kiosk"_s, u"add"_s,
+                                      {{u"webhookUrl"_s, u"https://kiosk.example/h?t=1"_s}});
         QCOMPARE(m_console->sql("select 'whsec_' || encode(secret, 'base64') from tekil.webhook_secret"),
                  secret.toStdString());
         change(u"webhook"_s, u"kiosk"_s, u"edit"_s, {{u"allowPrivate"_s, u"yes"_s}});
@@ -248,10 +264,8 @@ private Q_SLOTS:
                 "select max(encode(value, 'hex')) from tekil.provider_credential where name = '" + name + "'");
             return key.decrypt(QByteArray::fromHex(value.c_str()).toStdString()).value_or("none");
         };
-        const QString signing = change(
-            u"webhook"_s, {}, u"add"_s,
-            {{u"webhookUrl"_s, u"https://shop.example/h"_s},
-             {u"merchant"_s, QString::fromStdString(m_console->sql("select min(name) from tekil.merchant"))}});
+        const QString signing = change(u"webhook"_s, u"market"_s, u"add"_s,
+                                       {{u"webhookUrl"_s, u"https://shop.example/h"_s}});
         const std::string sealed = m_console->sql("select encode(secret, 'hex') from tekil.webhook_secret");
         QCOMPARE("whsec_" + base64(key.decrypt(QByteArray::fromHex(sealed.c_str()).toStdString()).value_or("")),
                  signing.toStdString());
@@ -374,8 +388,9 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(merchants->model()->rowOf(u"shop"_s), 1, kWait);
         merchants->open(u"shop"_s);
         settle();
-        for (const setup::SetupAction& action : setup::setupNoun(u"merchant"_s).actions)
-            QVERIFY(!merchants->acts()->button(action.id)->isEnabled());
+        QVERIFY(!merchants->acts()->button(u"merchant.add"_s)->isEnabled());
+        for (const QString& button : {u"primary"_s, u"more"_s})
+            QVERIFY(!merchants->detail()->acts()->button(button)->isEnabled());
     }
 
     void everyProblemOfTheDatabaseHasASentence()
