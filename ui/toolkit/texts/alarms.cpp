@@ -313,7 +313,7 @@ QString alarmNextStep(const Alarm& alarm)
     if (alarm.kind == u"books"_s)
         return Words::tr("Run tekild verify and escalate the rows that it lists.");
     if (alarm.kind == u"case"_s)
-        return Words::tr("Review the cases on the Reconciliation page.");
+        return Words::tr("Review the cases in the Inbox.");
     if (alarm.kind == u"withdrawal"_s && alarm.subject == u"processing"_s)
         return Words::tr("Check that engines with the actions and recovery roles run and can reach the provider.");
     if (alarm.kind == u"refund"_s || alarm.kind == u"withdrawal"_s)
@@ -350,7 +350,7 @@ QString alarmNextStep(const Alarm& alarm)
     if (alarm.kind == u"engine"_s)
         return Words::tr("Check the engine's log and restart it.");
     if (alarm.kind == u"parked_messages"_s)
-        return Words::tr("Fix the cause, then retry or discard them on the Messages page.");
+        return Words::tr("Fix the cause, then retry or discard them in the Inbox.");
     if (alarm.kind == u"outbox_overdue"_s)
         return Words::tr("Check that an engine with the relay role runs and can reach the broker.");
     if (alarm.kind == u"dispute_deadline"_s)
@@ -358,16 +358,15 @@ QString alarmNextStep(const Alarm& alarm)
     if (alarm.kind == u"authorization_expiring"_s)
         return Words::tr("Ask the merchant to capture or cancel them. Otherwise they are canceled when they expire.");
     if (alarm.kind == u"webhook_failing"_s)
-        return Words::tr("Read the last error on the Messages page, and contact the merchant.");
+        return Words::tr("Read the last error on the merchant's page in Setup, and contact the merchant.");
     if (alarm.kind == u"webhook_disabled"_s)
-        return Words::tr("Its events are kept. Contact the merchant, then retry one on the Messages page or set a new "
-                         "URL in Setup.");
+        return Words::tr("Its events are kept. Contact the merchant, then resend them or set a new URL in Setup.");
     if (alarm.kind == u"notification_failing"_s)
         return Words::tr("Read the channel's last error in Setup, fix the cause and send a test.");
     if (alarm.kind == u"mixed_brokers"_s)
         return Words::tr("RabbitMQ's subscribers miss messages. Start every relay and worker with the same broker.");
     if (alarm.kind == u"long_transaction"_s)
-        return Words::tr("It blocks vacuum. Find it on the Engines page and have it ended.");
+        return Words::tr("It blocks vacuum. Find it on the Engines tab of Metrics, and have it ended.");
     if (alarm.kind == u"wal_archive"_s)
         return Words::tr("A restore would lose recent payments. Have the database administrator repair archiving.");
     if (alarm.kind == u"holidays_ending"_s)
@@ -414,7 +413,7 @@ AlarmPlace placeOf(const Alarm& alarm)
     if (alarm.kind == u"fetch_rejected"_s || alarm.kind == u"posting_failing"_s)
         return {u"reconciliation"_s, u"tab:files"_s};
     if (alarm.kind == u"fetch_failing"_s || (alarm.kind == u"provider_refusing"_s && alarm.cause == u"disabled"_s))
-        return {u"setup"_s, {}};
+        return {u"setup"_s, u"provider:"_s + alarm.subject};
     if (alarm.kind == u"provider_refusing"_s || alarm.kind == u"clock"_s || alarm.kind == u"secrets_key"_s)
         return {u"engines"_s, {}};
     if (alarm.kind == u"parked_messages"_s)
