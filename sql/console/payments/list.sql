@@ -11,7 +11,9 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
        exists (select from console.payment_request r where r.is_open and r.operation_id = p.operation_id),
        case when p.may_cost_otherwise then console.payment_summary(p.operation_id)::text end,
        case when p.stage in ('AwaitingCustomer', 'Authorized') then (
-           select coalesce(s.authorized_until_us, s.page_expires_us) from console.staged_payment s where s.operation_id = p.operation_id) end
+           select coalesce(s.authorized_until_us, s.page_expires_us) from console.staged_payment s where s.operation_id = p.operation_id) end,
+       coalesce(p.decline_code, p.failure_code),
+       p.ledger_status = 'Completed' and exists (select from console.held_payment h where h.operation_id = p.operation_id offset 0)
   from console.payment p
  where p.created_at >= span.since and p.created_at < span.until
 {{where}}
@@ -25,7 +27,8 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ hint open
    || jsonb_build_object('own_index', true)
 --@ where state
-   and p.ledger_status = :state and p.stage is distinct from 'Canceled'
+   and case when p.operation_id in (select c.operation_id from console.corrected_payment c where c.outcome <> c.ledger_status)
+            then p.ledger_status <> :state else p.ledger_status = :state and p.stage is distinct from 'Canceled' end
 --@ hint state
    || jsonb_build_object('status', :state::text)
 --@ where stage
@@ -54,7 +57,7 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ hint ids
    || jsonb_build_object('own_index', true)
 --@ where word
-   and (p.invoice_id like :word_prefix or p.idempotency_key = :word) is true
+   and (p.invoice_id like :word_prefix or p.idempotency_key like :word_prefix) is true
 --@ hint word
    || jsonb_build_object('word', :word::text, 'word_prefix', :word_prefix::text)
 --@ where invoice
@@ -100,8 +103,10 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ hint case
    || jsonb_build_object('own_index', true)
 --@ where reason
-   and p.ledger_status = 'Failed'
-   and coalesce(p.decline_code, p.failure_code) = case when :reason::text ^@ 'not_charged/' then 'not_charged' else :reason end
+   and case when p.operation_id in (select c.operation_id from console.corrected_payment c where c.outcome <> c.ledger_status)
+            then case p.ledger_status when 'Completed' then 'corrected' end
+            when p.ledger_status = 'Failed' then coalesce(p.decline_code, p.failure_code) end
+       = case when :reason::text ^@ 'not_charged/' then 'not_charged' else :reason end
    and (not :reason::text ^@ 'not_charged/' or :reason = 'not_charged/' || console.outcome_source(p.operation_id))
 --@ hint reason
    || jsonb_build_object('reason', case when :reason::text ^@ 'not_charged/' then 'not_charged' else :reason end)
@@ -181,7 +186,9 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ hint amount_to
    || jsonb_build_object('amount_to', :amount_to::numeric)
 --@ where amount
-   and :amount::numeric * 10::numeric ^ p.exponent in (p.amount_minor, p.captured_minor)
+   and (:amount::numeric * 10::numeric ^ p.exponent in (p.amount_minor, p.captured_minor)
+        or p.operation_id in (select c.operation_id from console.corrected_payment c
+                               where c.amount_minor = :amount::numeric * 10::numeric ^ c.exponent))
 --@ hint amount
    || jsonb_build_object('amount', :amount::numeric)
 --@ where created_from

@@ -16,6 +16,7 @@ declare
         timestamptz 'epoch' + tick * least((hints ->> 'created_before')::bigint, (hints ->> 'cursor_to')::bigint + 1), 'infinity');
     is_newest_first constant boolean := hints ? 'newest_first';
     times timestamptz[];
+    key_times timestamptz[];
 begin
     if hints ? 'own_index' or hints - '{created_from,created_before,cursor_from,cursor_to,newest_first}'::text[] = '{}' then
         return query values (first, last, null::jsonb);
@@ -29,9 +30,10 @@ begin
     end if;
     if times is null and hints ? 'word' then
         times := tekil.few_with_prefix('invoice', hints ->> 'word_prefix');
-        if times is not null then
-            times := times || array(select p.created_at from tekil.payment_by_key p where p.idempotency_key = hints ->> 'word');
-        end if;
+        key_times := tekil.few_with_prefix('key', hints ->> 'word_prefix');
+        times := case when times is not null and key_times is not null then times || key_times end;
+        -- Random keys fill every segment's range, so the ranges are only used for a word that begins many keys.
+        hints := hints || jsonb_strip_nulls(jsonb_build_object('word_key_times', key_times));
     end if;
     if times is not null then
         return query select t, t + tick, null::jsonb from unnest(times) t where t >= first and t < last
@@ -84,10 +86,11 @@ begin
      where g.since >= start and g.since < last
        and (prefixes ->> 'invoice_prefix' is null or tekil.has_prefix(g.invoice_lows, g.invoice_highs, prefixes ->> 'invoice_prefix'))
        and (prefixes ->> 'key_prefix' is null or tekil.has_prefix(g.key_lows, g.key_highs, prefixes ->> 'key_prefix'))
-       and (prefixes ->> 'word_prefix' is null or tekil.has_prefix(g.invoice_lows, g.invoice_highs, prefixes ->> 'word_prefix'));
-    if hints ? 'word' then -- which is also a key
+       and (prefixes ->> 'word_prefix' is null or tekil.has_prefix(g.invoice_lows, g.invoice_highs, prefixes ->> 'word_prefix')
+            or not hints ? 'word_key_times' and tekil.has_prefix(g.key_lows, g.key_highs, prefixes ->> 'word_prefix'));
+    if hints ? 'word_key_times' then
         select segments || array_agg(g.since), masks || array_agg(tekil.slice_bit(p.created_at, g.edges)) into segments, masks
-          from (select x.created_at from tekil.payment_by_key x where x.idempotency_key = hints ->> 'word' offset 0) p
+          from (select t::timestamptz from jsonb_array_elements_text(hints -> 'word_key_times') t) p (created_at)
          cross join lateral (select x.since, x.edges from tekil.payment_segment x where x.since <= p.created_at order by x.since desc limit 1) g
          where p.created_at >= first and p.created_at < last;
     end if;

@@ -184,3 +184,18 @@ create view console.payment_estimate as
 select case when c.reltuples >= 0 then c.reltuples::bigint end as payments
   from pg_catalog.pg_class c where c.oid = 'tekil.payment'::pg_catalog.regclass;
 grant select on console.payment_estimate to tekil_support, tekil_auditor, tekil_admin;
+
+-- The payments whose money an open case holds.
+create view console.held_payment as
+select c.operation_id from tekil.reconciliation_case c
+ where c.operation_id is not null and exists (select from tekil.case_hold h where h.case_id = c.case_id);
+grant select on console.held_payment to tekil_support, tekil_auditor, tekil_admin;
+
+-- The latest correction of each corrected payment, beside the status that stays stored.
+create view console.corrected_payment as
+select c.object_id as operation_id, c.outcome, p.status as ledger_status, c.amount_minor,
+       (select u.exponent from tekil.currency u where u.code = c.currency) as exponent
+  from tekil.correction c
+ cross join lateral (select x.status from tekil.payment x where x.operation_id = c.object_id offset 0) p
+ where not exists (select from tekil.correction n where n.object_id = c.object_id and n.sequence > c.sequence);
+grant select on console.corrected_payment to tekil_support, tekil_auditor, tekil_admin;

@@ -74,6 +74,7 @@ create or replace function tekil.add_insights(since timestamptz, until timestamp
     set jit = off
 as $$
 declare
+    changed constant uuid[] := array(select c.operation_id from tekil.insight_change c where c.change_id = any (changes));
     added bigint;
 begin
     with discarded as (
@@ -147,6 +148,10 @@ begin
          group by 1, 2, 3, 4, 5, 6
         on conflict on constraint insight_decline_pkey do update set payments = d.payments + excluded.payments)
     select count(*) into added from item i where i.is_new;
+    perform tekil.correct_insights(
+        changed || array(select p.operation_id from tekil.payment p
+                          where p.created_at >= since and p.created_at < until
+                            and (p.unknown_reason is not null or p.operation_id in (select c.object_id from tekil.correction c))));
     return added;
 end
 $$;
@@ -182,19 +187,26 @@ as $$
     select '{900, 10800, 86400, 691200}'::int[]
 $$;
 
--- Logs a late change of a payment, or any change of a dispute, for tekil.add_insights and tekil.apply_segment_changes.
+-- Logs a late change of a payment, any change of a dispute, or a correction, for tekil.add_insights and tekil.apply_segment_changes.
 create or replace function tekil.log_insight_change() returns trigger
     language plpgsql security definer
     set search_path = pg_catalog
 as $$
+declare
+    id uuid;
 begin
-    if tg_table_name = 'dispute' then
+    if tg_table_name <> 'payment' then
+        if tg_table_name = 'dispute' then
+            id := coalesce(new.operation_id, old.operation_id);
+        else
+            id := to_jsonb(new) ->> 'object_id'; -- of a correction; the other tables have no such column
+        end if;
         insert into tekil.insight_change (sign, operation_id, created_at, merchant_id, provider_id, currency, status, charged_minor,
             refunded_minor)
         select 0, p.operation_id, p.created_at, p.merchant_id, p.provider_id, p.currency, p.status, 0, 0
-          from tekil.payment p where p.operation_id = coalesce(new.operation_id, old.operation_id);
+          from tekil.payment p where p.operation_id = id;
         insert into tekil.payment_segment_change (created_at) select p.created_at
-          from tekil.payment p where p.operation_id = coalesce(new.operation_id, old.operation_id);
+          from tekil.payment p where p.operation_id = id;
     else
         insert into tekil.insight_change (sign, operation_id, created_at, merchant_id, provider_id, currency, status, stage, code,
             charged_minor, refunded_minor, completed_at)
@@ -219,7 +231,7 @@ create or replace function tekil.reset_insights() returns void
     set search_path = pg_catalog
 as $$
     update tekil.insight_progress set counted_from = null, counted_until = null, payments = 0, horizon = null, next_xid = null;
-    truncate tekil.insight_rollup, tekil.insight_decline, tekil.insight_disputed;
+    truncate tekil.insight_rollup, tekil.insight_decline, tekil.insight_disputed, tekil.insight_correction;
     update tekil.flow_progress set counted_from = null, counted_until = null, checked_id = null;
     truncate tekil.flow_open, tekil.flow_rollup;
     delete from tekil.payment_segment;

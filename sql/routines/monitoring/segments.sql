@@ -67,8 +67,10 @@ begin
          cross join lateral (
              select p.operation_id, p.created_at, p.completed_at, p.merchant_id, p.provider_id, p.account_id, p.amount_minor, p.currency,
                     p.captured_minor, p.payment_type, p.invoice_id collate "C" as invoice_id, p.idempotency_key,
-                    case when p.stage is distinct from 'Canceled' then p.status end as status,
-                    case when p.status = 'Failed' then coalesce(p.decline_code, p.failure_code) end as reason,
+                    case when k.outcome <> p.status then k.outcome when p.stage is distinct from 'Canceled' then p.status end as status,
+                    case when p.status = 'Failed' then coalesce(p.decline_code, p.failure_code)
+                         when k.outcome = 'Failed' then 'corrected' end as reason,
+                    k.amount_minor as corrected_minor,
                     case when p.refunded_minor = 0 then 'none'
                          when p.refunded_minor >= (select (tekil.payment_cost(x)).charged_minor from tekil.payment x
                                                     where x.operation_id = p.operation_id) then 'full' else 'part' end as refund,
@@ -85,7 +87,10 @@ begin
                     case when p.version > 2 or p.completed_at is null or p.unknown_reason is not null then
                         (select min(c.at) from tekil.payment_state_change c
                           where c.operation_id = p.operation_id and c.to_status = 'Unknown') end as unknown_at
-               from tekil.payment p where p.created_at >= r.since and p.created_at < r.until offset 0) p),
+               from tekil.payment p
+               left join lateral (select c.outcome, c.amount_minor from tekil.correction c
+                                   where c.object_id = p.operation_id order by c.sequence desc limit 1) k on true
+              where p.created_at >= r.since and p.created_at < r.until offset 0) p),
     party as (
         select since, merchant_id, provider_id, currency, status, bit_or(slice) as slices from item group by 1, 2, 3, 4, 5),
     tagged as (
@@ -118,7 +123,9 @@ begin
         select i.since, 'amount', least(i.minor, most / c.scale) * c.scale, bit_or(i.slice)
           from (select since, slice, currency, amount_minor as minor from item
                 union all
-                select since, slice, currency, captured_minor from item where captured_minor is not null) i
+                select since, slice, currency, captured_minor from item where captured_minor is not null
+                union all
+                select since, slice, currency, corrected_minor from item where corrected_minor is not null) i
           join (select x.code, (10 ^ (4 - x.exponent))::bigint as scale from tekil.currency x order by x.code offset 0) c
             on c.code = i.currency
          group by 1, 3

@@ -153,10 +153,10 @@ private Q_SLOTS:
         m_window->resize(1280, 720);
         page->open(id); // its panel narrows the list
         for (QAction* action : page->table()->columnMenu()->actions())
-            if (action->text() == u"Customer"_s)
+            if (action->text() == u"Idempotency key"_s)
                 action->setChecked(true);
         settle();
-        QVERIFY(page->table()->isColumnShown(u"customer"_s));
+        QVERIFY(page->table()->isColumnShown(u"key"_s));
         const RecordView* view = page->table()->mainView();
         for (const QString& column : {u"invoice"_s, u"created"_s})
             QVERIFY(view->columnWidth(page->model()->columnOf(column))

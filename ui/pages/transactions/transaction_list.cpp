@@ -43,6 +43,7 @@ QVector<Column> transactionColumns(const QString& reference, const QVector<Colum
                             {u"currency"_s, {}, ColumnKind::Currency, 44},
                             {u"created"_s, TransactionList::tr("Created"), ColumnKind::Time, 130, false, true},
                             {u"reference"_s, reference, ColumnKind::Text, 130}};
+    columns[3].showsMilliseconds = false;
     const qsizetype always = columns.size();
     columns << Column{u"merchant"_s, TransactionList::tr("Merchant"), ColumnKind::Text, 96}
             << Column{u"account"_s, TransactionList::tr("From account"), ColumnKind::Text, 110} << own

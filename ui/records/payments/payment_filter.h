@@ -1,5 +1,5 @@
-// The filter field's language: field:value terms, all of which must hold. A word without a field is an id, an invoice
-// or a key.
+// The filter field's language: field:value terms, all of which must hold. A word without a field is an id, or the
+// beginning of an invoice or a key.
 #pragma once
 
 #include "ui/toolkit/db/list_query.h"

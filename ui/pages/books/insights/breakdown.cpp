@@ -1,5 +1,6 @@
 #include "ui/pages/books/insights/breakdown.h"
 
+#include "ui/records/declines/decline_reason.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/toolkit/lists/filter_syntax.h"
 
@@ -139,8 +140,7 @@ QString declineName(const QString& code)
 {
     if (code.startsWith(u"not_charged/"))
         return BreakdownText::tr("Not charged: %1", "its source").arg(payments::sourceOfOutcome(code.section(u'/', 1)));
-    const QString sentence = payments::codeSentence(code);
-    return sentence.isEmpty() ? code : sentence;
+    return declineReason(code);
 }
 
 QVector<Column> comparisonColumns()

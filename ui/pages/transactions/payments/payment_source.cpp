@@ -2,6 +2,7 @@
 #include "ui/pages/transactions/payments/payment_source.h"
 
 #include "sql_console.h"
+#include "ui/records/declines/decline_reason.h"
 #include "ui/records/payments/payment_cost.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/toolkit/widgets/text/format.h"
@@ -16,50 +17,89 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-QString cursorOf(const Row& row)
+// The columns of sql/console/payments/list.sql.
+enum PaymentField : int {
+    Id,
+    Status,
+    Minor,
+    CurrencyCode,
+    Exponent,
+    CreatedUs,
+    Invoice,
+    Key,
+    Merchant,
+    Customer,
+    Provider,
+    Account,
+    Type,
+    HasRequest,
+    Summary,
+    ExpiresUs,
+    FailureCode,
+    IsHeld
+};
+
+// The cells that depend on what happened to a payment after its end.
+struct PaymentOutcome {
+    QVariant status, amount, refunded = {}, net = {};
+    QString failureCode = {};
+};
+
+PaymentOutcome outcomeOf(const Row& row)
 {
-    return QString::number(row.int64(5)) + u' ' + row.text(0);
+    const auto money = [&row](std::int64_t minor) {
+        return QVariant::fromValue(Amount{minor, static_cast<int>(row.int64(Exponent)), row.text(CurrencyCode)});
+    };
+    const auto state = statusFromName(row.text(Status));
+    PaymentOutcome outcome{state ? QVariant::fromValue(*state) : QVariant(), money(row.int64(Minor))};
+    if (state == Shape::Completed)
+        outcome.net = outcome.amount;
+    if (state == Shape::Failed)
+        outcome.failureCode = row.text(FailureCode);
+    if (!state || !isEnd(stateOfStatus(*state)) || row.isNull(Summary))
+        return outcome;
+    const QJsonObject summary = jsonOf(row.text(Summary));
+    const PaymentCost cost = costOf(summary);
+    StateWord status = paymentStatus(*state, cost);
+    if (row.boolean(IsHeld))
+        status = {Shape::Warning, PaymentSource::tr("%1, money held", "a status").arg(status.word), status.code};
+    if (status.word != wordOf(*state))
+        outcome.status = QVariant::fromValue(status);
+    outcome.amount = money(summary[u"amount_minor"].toInteger());
+    if (cost.refundedMinor + cost.extraRefundedMinor != 0)
+        outcome.refunded = money(cost.refundedMinor + cost.extraRefundedMinor);
+    if (state == Shape::Completed || cost.extraCharges > 0)
+        outcome.net = money(cost.netMinor + cost.disputedMinor);
+    if (status.code.startsWith(u"Corrected"))
+        outcome.failureCode = status.code == u"CorrectedFailed" ? u"corrected"_s : QString();
+    return outcome;
 }
 
 RecordRow recordOf(const Row& row)
 {
-    const auto state = statusFromName(row.text(1));
-    const auto optional = [&](int column) { return row.isNull(column) ? QVariant() : QVariant(row.text(column)); };
+    const PaymentOutcome outcome = outcomeOf(row);
+    const QString& code = outcome.failureCode;
     RecordRow record;
-    record.id = row.text(0);
-    record.cursor = cursorOf(row);
-    record.cells = {state ? QVariant::fromValue(*state) : QVariant(),
-                    row.text(0),
-                    QVariant::fromValue(Amount{row.int64(2), static_cast<int>(row.int64(4)), row.text(3)}),
-                    row.text(3),
-                    qint64(row.int64(5)),
-                    row.text(6),
-                    row.text(7),
-                    row.text(8),
-                    optional(9),
-                    row.text(10),
-                    QString::number(row.int64(11)),
-                    row.text(12),
-                    row.isNull(15) ? QVariant() : QVariant(qint64(row.int64(15))),
-                    QVariant(),
-                    QVariant()};
-    const auto money = [&](std::int64_t minor) {
-        return QVariant::fromValue(Amount{minor, static_cast<int>(row.int64(4)), row.text(3)});
-    };
-    if (state == Shape::Completed)
-        record.cells.back() = record.cells.at(2);
-    if (state && isEnd(stateOfStatus(*state)) && !row.isNull(14)) {
-        const QJsonObject summary = jsonOf(row.text(14));
-        const PaymentCost cost = costOf(summary);
-        record.cells[2] = money(summary[u"amount_minor"].toInteger());
-        if (const StateWord status = paymentStatus(*state, cost); status.word != wordOf(*state))
-            record.cells.front() = QVariant::fromValue(status);
-        if (cost.refundedMinor + cost.extraRefundedMinor != 0)
-            record.cells[record.cells.size() - 2] = money(cost.refundedMinor + cost.extraRefundedMinor);
-        if (state == Shape::Completed || cost.extraCharges > 0)
-            record.cells.back() = money(cost.netMinor + cost.disputedMinor);
-    }
-    record.pending = row.boolean(13);
+    record.id = row.text(Id);
+    record.cursor = QString::number(row.int64(CreatedUs)) + u' ' + record.id;
+    record.cells = {outcome.status,
+                    record.id,
+                    outcome.amount,
+                    row.text(CurrencyCode),
+                    qint64(row.int64(CreatedUs)),
+                    row.text(Invoice),
+                    row.text(Key),
+                    row.text(Merchant),
+                    row.isNull(Customer) ? QVariant() : QVariant(row.text(Customer)),
+                    row.text(Provider),
+                    QString::number(row.int64(Account)),
+                    row.text(Type),
+                    row.isNull(ExpiresUs) ? QVariant() : QVariant(qint64(row.int64(ExpiresUs))),
+                    outcome.refunded,
+                    outcome.net,
+                    code.isEmpty() ? QVariant() : QVariant(declineReason(code)),
+                    code.isEmpty() ? QVariant() : QVariant(code)};
+    record.pending = row.boolean(HasRequest);
     return record;
 }
 
@@ -69,12 +109,12 @@ QVector<Column> paymentColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("PaymentColumns", text); };
     QVector<Column> columns{
-        {u"state"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Status")), ColumnKind::State, 168, true, false, false},
-        {u"payment"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Payment")), ColumnKind::Id, 86, true, false, false},
+        {u"state"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Status")), ColumnKind::State, 140, true, false, false},
+        {u"payment"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Payment")), ColumnKind::Id, 86, true},
         {u"amount"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Amount")), ColumnKind::Money, 92, true, false, false},
         {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
-        {u"created"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Created")), ColumnKind::Time, 102, false, true, true},
-        {u"invoice"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Invoice")), ColumnKind::Text, 132},
+        {u"created"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Created")), ColumnKind::Time, 80, false, true, true},
+        {u"invoice"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Invoice")), ColumnKind::Text, 110},
         {u"key"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Idempotency key")), ColumnKind::Key, 120},
         {u"merchant"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Merchant")), ColumnKind::Text, 82},
         {u"customer"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Customer")), ColumnKind::Text, 110},
@@ -84,17 +124,27 @@ QVector<Column> paymentColumns()
         {u"expires"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Expires")), ColumnKind::Time, 102},
         {u"refunded"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Refunded")), ColumnKind::Money, 92},
         {u"net"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Net paid")), ColumnKind::Money, 92},
+        {u"decline"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Decline reason")), ColumnKind::Text, 220},
+        {u"reason"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Decline code")), ColumnKind::Text, 130},
     };
-    for (int i = 5; i < columns.size(); ++i)
-        columns[i].dropOrder = i - 2; // the last ones go first when the page is narrow
-    columns[5].dropOrder = 0;
-    columns[5].whole = true;
-    columns[columns.size() - 2].dropOrder = 2;
-    columns.back().dropOrder = 1;
-    columns[columns.size() - 3].dropOrder = 0; // shown only on request
-    for (const int second : {6, 7, 9, 10, 11})
-        columns[second].secondary = true;
+    // The last of these goes first when the page is narrow.
+    const QStringList byImportance = u"customer provider decline net merchant refunded key account type"_s.split(u' ');
+    const QStringList secondary = u"key merchant provider account type decline reason"_s.split(u' ');
+    for (Column& column : columns) {
+        column.dropOrder = static_cast<int>(byImportance.indexOf(column.id)) + 1;
+        column.secondary = secondary.contains(column.id);
+        column.whole = column.id == u"invoice";
+        column.showsMilliseconds = false;
+    }
     return columns;
+}
+
+// Scripts read the export, so it keeps the columns up to Net paid.
+void adjustPaymentExport(TableExport& table)
+{
+    const qsizetype count = std::ranges::find(table.columns, u"decline"_s, &Column::id) - table.columns.begin();
+    table.columns.resize(count);
+    table.cells = [all = table.cells, count](const Row& row) { return all(row).first(count); };
 }
 
 // Nothing where the filter was written in the language that was spoken before.

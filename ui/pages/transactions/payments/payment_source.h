@@ -2,11 +2,13 @@
 #pragma once
 
 #include "ui/toolkit/db/list_source.h"
+#include "ui/toolkit/exports/table_export.h"
 
 namespace tekil::ui::payments {
 
 // The columns of the list, in the order of sql/console/payments/list.sql's meaning.
 QVector<Column> paymentColumns();
+void adjustPaymentExport(TableExport& table);
 
 class PaymentSource : public ListSource {
     Q_OBJECT

@@ -43,10 +43,11 @@ PaymentsPage::PaymentsPage(Session* session)
                          .detail = new PaymentInspector(session),
                          .sortColumn = u"created"_s,
                          .syntax = paymentSyntax<paymentTerms>(paymentPresets, filterOffers),
-                         .hiddenColumns = {u"customer"_s, u"provider"_s, u"account"_s, u"type"_s, u"expires"_s},
+                         .hiddenColumns = {u"payment"_s, u"account"_s, u"type"_s, u"expires"_s, u"reason"_s},
                          .selectsMany = true,
                          .reading = ListSpec::Reading::FromSignIn,
-                         .followsPayments = true})
+                         .followsPayments = true,
+                         .adjustExport = adjustPaymentExport})
 {
     connect(static_cast<PaymentSource*>(spec().source), &PaymentSource::rowsRead, model(), &KeysetModel::updateRows);
     start();
@@ -57,6 +58,14 @@ void PaymentsPage::showFiltered(const QString& filter)
     if (filter.startsWith(kExpiring))
         table()->setColumnHidden(u"expires"_s, false);
     ListPage::showFiltered(filter);
+}
+
+QString PaymentsPage::termOf(int row, int column) const
+{
+    const QString& id = model()->columns().at(column).id;
+    if (id == u"payment"_s)
+        return u"id:"_s + model()->recordId(row);
+    return ListPage::termOf(row, id == u"decline"_s ? model()->columnOf(u"reason"_s) : column);
 }
 
 void PaymentsPage::open(const QString& recordId)

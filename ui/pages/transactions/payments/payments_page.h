@@ -18,6 +18,7 @@ public:
     void find(const QString& text, std::function<void(const FindAnswer&)> then) override;
     void open(const QString& recordId) override;
     void showFiltered(const QString& filter) override;
+    QString termOf(int row, int column) const override;
 
 private:
     EmptyText emptyText() const override;
