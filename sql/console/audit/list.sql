@@ -26,7 +26,14 @@ select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.object, l.
 --@ where object
    and (l.object like :object or l.object like '% ' || :object::text)
 --@ where text
-   and (l.object ilike :text or l.object collate "C" ilike :text or l.actor collate "C" ilike :text or l.act collate "C" ilike :text)
+   and (l.object ilike :text or l.object collate "C" ilike :text or l.actor collate "C" ilike :text or l.act collate "C" ilike :text
+        or exists (select from console.action_request r
+                    where r.request_id = substring(coalesce('request ' || (l.facts ->> 'requestId'), l.object)
+                                                   from '^request ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid
+                      and concat_ws(' ', r.invoice_id, r.object_id, r.about ->> 'reference', r.about ->> 'name') collate "C" ilike :text offset 0)
+        or exists (select from console.payment p
+                    where p.operation_id = substring(l.object from '^payment ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid
+                      and p.invoice_id collate "C" ilike :text offset 0))
 --@ where from
    and l.at >= timestamptz 'epoch' + interval '1 microsecond' * :from_us::bigint
 --@ where until

@@ -1,5 +1,6 @@
 -- A page of accounts by number (the greater is the newer), with the filters that the page offers. A name stands anywhere in the owner's and has no
--- index: where few match, the page reads accounts until it has them.
+-- index: where few match, the page reads accounts until it has them. System and collection accounts are also found by the
+-- translated name of their purpose, which the console shows.
 select a.account_id, a.owner_name, a.kind, a.purpose, a.provider, a.currency, a.exponent, a.reserved_minor, a.available_minor,
        a.status
   from console.account a
@@ -13,7 +14,9 @@ select a.account_id, a.owner_name, a.kind, a.purpose, a.provider, a.currency, a.
 --@ where range
    and a.account_id between :range_from::bigint and :range_to::bigint
 --@ where owner
-   and (a.owner_name ilike :owner or a.owner_name collate "C" ilike :owner)
+   and (a.owner_name ilike :owner or a.owner_name collate "C" ilike :owner
+        or case when a.kind = 'system' then concat_ws(' ', :purposes::jsonb ->> a.purpose, a.provider)
+                when a.purpose = 'collection' then concat_ws(' ', a.owner_name, :purposes::jsonb ->> a.purpose) end ilike :owner)
 --@ where kind
    and a.kind = :kind
 --@ where currency

@@ -16,7 +16,7 @@ select d.dispute_id::text, (select to_jsonb(r)::text from console.record r where
 --@ where operation
    and :operation_id::uuid in (d.dispute_id, d.operation_id)
 --@ where word
-   and (d.invoice_id like :word_prefix or d.reference = :word)
+   and (d.invoice_id like :word_prefix or starts_with(d.reference, :word))
 --@ where invoice
    and d.invoice_id = :invoice
 --@ where invoice_prefix

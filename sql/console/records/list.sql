@@ -21,7 +21,9 @@ select p.record_id::text, to_jsonb(p)::text,
 --@ where operation
    and p.record_id = :operation_id::uuid
 --@ where word
-   and (p.reference like :word_prefix or p.idempotency_key = :word or p.provider_reference = :word)
+   and (p.reference like :word_prefix
+        or p.idempotency_key between :word and :word::text || chr(1114111) and p.idempotency_key like :word_prefix
+        or p.provider_reference between :word and :word::text || chr(1114111) and p.provider_reference like :word_prefix)
 --@ where reference
    and (p.reference = :reference or p.provider_reference = :reference)
 --@ where invoice

@@ -58,6 +58,10 @@ begin
     select null::uuid, jsonb_build_object('kind', 'payout', 'record_id', p.payout_id, 'reference', p.names[1], 'amount_minor', p.amount_minor,
                'currency', p.currency, 'provider', (select v.name from tekil.provider v where v.provider_id = p.provider_id)), 'reference'
       from tekil.payout p where p.names[1] = word or p.payout_id = id limit 8;
+    return query
+    select null::uuid, jsonb_build_object('kind', 'case', 'record_id', c.case_id::text, 'reference', c.kind,
+               'amount_minor', c.at_risk_minor, 'currency', c.currency), 'case_number'
+      from tekil.reconciliation_case c where c.case_id = substring(word from '^case ([0-9]{1,18})$')::bigint;
     -- Only a plan for this pattern can use an index.
     return query execute $query$
         (select p.operation_id, null::jsonb, 'invoice' from tekil.payment p where p.invoice_id like $1
@@ -114,6 +118,61 @@ begin
 end
 $$;
 
+-- The third stage of console.search: the beginning of a key, an id or a provider's reference. Each index is read from
+-- the word on, for a few rows. Payments have no such index for references, so only the newest 100,000 are read.
+create or replace function tekil.beginning_matches(word text)
+    returns table (record_id uuid, other jsonb, found_by text)
+    language plpgsql stable rows 2
+    set search_path = pg_catalog
+    set plan_cache_mode = force_generic_plan
+    set enable_seqscan = off
+    set jit = off
+as $$
+declare
+    key constant text collate "C" := word;
+    lowest constant uuid := tekil.uuid_of(word || substr('00000000-0000-0000-0000-000000000000', length(word) + 1));
+begin
+    return query
+    select m.id, null::jsonb, m.found_by from (
+        select p.*, 'key'
+          from generate_series(0, (select max(x.key_generation) from tekil.payment x)) g
+         cross join lateral (select x.operation_id, x.idempotency_key collate "default" from tekil.payment x
+                              where x.key_generation = g::smallint and x.idempotency_key >= key
+                              order by x.idempotency_key limit 8) p
+        union all
+        select f.*, 'key' from tekil.merchant n
+         cross join lateral (select x.refund_id, x.merchant_key collate "default" from tekil.refund x
+                              where x.merchant_id = n.merchant_id and x.merchant_key >= key and not x.key_reused
+                              order by x.merchant_key limit 8) f
+        union all
+        (select t.transfer_id, t.idempotency_key, 'key' from tekil.merchant_transfer t
+          where t.idempotency_key >= word order by 2 limit 8)
+        union all
+        (select w.withdrawal_id, w.idempotency_key, 'key' from tekil.withdrawal w
+          where w.idempotency_key >= word order by 2 limit 8)
+        union all
+        (select f.refund_id, f.provider_reference, 'provider_reference' from tekil.refund f
+          where f.provider_reference >= word order by 2 limit 8)
+        union all
+        (select w.withdrawal_id, w.provider_reference, 'provider_reference' from tekil.withdrawal w
+          where w.provider_reference >= word order by 2 limit 8)
+        union all
+        (select d.dispute_id, d.reference, 'provider_reference' from tekil.dispute d
+          where d.reference >= word order by 2 limit 8)
+        union all
+        (select p.operation_id, p.operation_id::text, 'id' from tekil.payment p
+          where length(word) >= 8 and p.operation_id >= lowest order by 1 limit 8)) m (id, name, found_by)
+     where starts_with(m.name collate "C", key) limit 8;
+    if not found then
+        return query
+        select p.operation_id, null::jsonb, 'provider_reference'
+          from (select x.operation_id, x.provider_reference from tekil.payment x
+                 order by x.created_at desc limit 100000) p
+         where starts_with(p.provider_reference collate "C", key) limit 8;
+    end if;
+end
+$$;
+
 -- The last stage of console.search: lists show the last eight characters of an id, and customers read out the end of an invoice.
 -- A pattern with a gap in the middle also fits a payment's key. Only the newest 100,000 records of each kind are read.
 create or replace function tekil.ending_matches(ending text) returns table (record_id uuid, other jsonb, found_by text)
@@ -137,5 +196,33 @@ begin
             union all
             (select d.dispute_id, null, null from tekil.dispute d where length(short_id) = 8 limit 100000)) n (id, invoice, key)
      where n.invoice ilike ending or n.key like ending or right(n.id::text, 8) = short_id limit 8;
+end
+$$;
+
+-- Anchors of tekil.customer_of for the first 8 customer ids of payments, and of wallets, that begin with a text. It
+-- steps from one id to the next in the index, however many payments each has.
+create or replace function tekil.customers_beginning(beginning text) returns setof text
+    language plpgsql stable rows 8
+    set search_path = pg_catalog
+    set plan_cache_mode = force_generic_plan
+    set enable_seqscan = off
+    set jit = off
+as $$
+begin
+    return query
+    with recursive customer (id, payment_id, place) as (
+        (select p.customer_id, p.operation_id, 1 from tekil.payment p
+          where p.customer_id >= beginning order by p.customer_id, p.created_at limit 1)
+        union all
+        select n.customer_id, n.operation_id, c.place + 1 from customer c
+         cross join lateral (select p.customer_id, p.operation_id from tekil.payment p
+                              where p.customer_id > c.id order by p.customer_id, p.created_at limit 1) n
+         where c.place < 8)
+    select 'payment/' || c.payment_id from customer c where starts_with(c.id, beginning)
+    union all
+    select 'account/' || w.account_id
+      from (select a.account_id, a.owner_name from tekil.account a
+             where a.is_wallet and a.owner_name >= beginning order by a.owner_name limit 8) w
+     where starts_with(w.owner_name, beginning);
 end
 $$;

@@ -2,7 +2,7 @@
 
 -- Up to 8 customers that an id leads to, each with an anchor for tekil.customer_of. is_named: the text is the customer id, as given or
 -- in upper or lower case. The merchants of a customer id are taken from its first and last 2,000 payments, and the customers of an
--- account that is no wallet from its last 50 entries.
+-- account that is no wallet from its last 50 entries. If the text leads to nobody, it is taken as the beginning of a customer id.
 create function console.find_customers(wanted text) returns table (anchor text, merchant text, customer_id text, is_named boolean)
     language plpgsql stable security definer
     set search_path = pg_catalog
@@ -63,6 +63,16 @@ begin
               from anchors a cross join lateral tekil.customer_of(a.anchor) c order by c.merchant_id, c.customer_id, a.rank, a.anchor desc) f
       join tekil.merchant m on m.merchant_id = f.merchant_id
      order by f.customer_id <> all (names), f.rank, m.name limit 8;
+    -- Whoever reads ids masked could otherwise work them out, one character at a time.
+    if not found and length(wanted) >= 3 and console.reads_customers() then
+        return query
+        select distinct on (c.customer_id, m.name) a.anchor, m.name, c.customer_id, true
+          from unnest(names) n
+         cross join lateral tekil.customers_beginning(n) a (anchor)
+         cross join lateral tekil.customer_of(a.anchor) c
+          join tekil.merchant m on m.merchant_id = c.merchant_id
+         order by c.customer_id, m.name, a.anchor desc limit 8;
+    end if;
 end
 $$;
 grant execute on function console.find_customers(text) to tekil_support, tekil_auditor, tekil_admin;

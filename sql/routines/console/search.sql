@@ -22,6 +22,9 @@ begin
              where not exists (select from tekil.refund f where f.refund_id = any (ids) and f.operation_id = h.record_id)
                and not exists (select from tekil.dispute d where d.dispute_id = any (ids) and d.operation_id = h.record_id)) a (hit));
     end if;
+    if hits is null and length(word) >= 3 then
+        hits := (select jsonb_agg(h) from tekil.beginning_matches(word) h);
+    end if;
     if hits is null and ending is not null then
         hits := (select jsonb_agg(h) from tekil.ending_matches(ending) h);
     end if;

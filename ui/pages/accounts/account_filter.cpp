@@ -3,6 +3,7 @@
 
 #include "core/base/currency.h"
 #include "ui/pages/accounts/account_words.h"
+#include "ui/records/days/account_names.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -96,7 +97,8 @@ std::variant<AccountFilter, AccountFilterProblem> AccountFilter::parse(const QSt
             return *problem;
     if (const QString name = owner.join(u' '); !name.isEmpty()) {
         filter.m_terms << Term{u"owner"_s,
-                               {{u":owner"_s, QString(u'%' + likeEscaped(name).replace(u' ', u'%') + u'%')}}};
+                               {{u":owner"_s, QString(u'%' + likeEscaped(name).replace(u' ', u'%') + u'%')},
+                                {u":purposes"_s, purposeNamesJson()}}};
         filter.m_words << quotedTerm(u"owner:"_s, name);
     }
     return filter;

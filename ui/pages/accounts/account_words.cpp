@@ -99,6 +99,8 @@ QString nameOf(const AccountName& account)
     if (account.kind == u"system"_s)
         return account.provider.isEmpty() ? purposeName(account.purpose)
                                           : purposeName(account.purpose) + u' ' + account.provider;
+    if (account.purpose == u"collection"_s && !account.owner.isEmpty())
+        return collectionName(account.owner);
     return account.owner.isEmpty() ? u"–"_s : account.owner;
 }
 

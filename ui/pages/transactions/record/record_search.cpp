@@ -10,6 +10,7 @@
 #include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace tekil::ui::record {
 
@@ -34,6 +35,7 @@ QString matchText(const QString& code)
         {u"destination"_s, QT_TRANSLATE_NOOP("RecordSearch", "destination")},
         {u"refused_key"_s, QT_TRANSLATE_NOOP("RecordSearch", "duplicated by this key")},
         {u"case"_s, QT_TRANSLATE_NOOP("RecordSearch", "reference in a case")},
+        {u"case_number"_s, QT_TRANSLATE_NOOP("RecordSearch", "case number")},
         {u"line"_s, QT_TRANSLATE_NOOP("RecordSearch", "settlement line")}};
     return texts.contains(code) ? SearchText::tr(texts.value(code)) : SearchText::tr("reference");
 }
@@ -67,8 +69,11 @@ FindHit hitOf(const Row& row)
 
 } // namespace
 
-QVector<Query> searchQueries(const QString& word)
+QVector<Query> searchQueries(const QString& typed)
 {
+    static const QRegularExpression caseNumber(u"\\A(?:case|vaka) +#?([0-9]{1,18})\\z"_s,
+                                               QRegularExpression::CaseInsensitiveOption);
+    const QString word = QString(typed).replace(caseNumber, u"case \\1"_s);
     constexpr int kShortestEnding = 3;
     const QString ending = word.section(u'…', -1); // tables shorten text in the middle, and ids at the start
     const QString start = word.contains(u'…') ? word.section(u'…', 0, 0) : QString();

@@ -6,7 +6,7 @@
 
 namespace tekil::ui::record {
 
-QVector<Query> searchQueries(const QString& word);
+QVector<Query> searchQueries(const QString& typed);
 FindAnswer hitsOf(const Answer& answer);
 
 } // namespace tekil::ui::record
