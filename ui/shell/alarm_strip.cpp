@@ -101,12 +101,15 @@ void AlarmLine::paintEvent(QPaintEvent*)
 }
 
 AlarmStrip::AlarmStrip(Session* session, QWidget* parent)
-    : QWidget(parent), m_session(session), m_title(new Label({}, Face::Second, QFont::Bold)),
+    : QWidget(parent), m_session(session), m_isCompact(!whyNot(session->facts().role, u"operations"_s).isEmpty()),
+      m_title(new Label({}, Face::Second, QFont::Bold)),
       m_none(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_said(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_shelve(new Button({})),
       m_resume(new Button({})), m_all(new Button({})), m_menu(new QMenu(this))
 {
-    setFixedHeight(px(33));
+    setFixedHeight(px(m_isCompact ? 26 : 33));
+    if (m_isCompact)
+        setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(px(16), 1, px(12), 0);
     row->setSpacing(px(8));
@@ -243,7 +246,7 @@ void AlarmStrip::showAlarms()
         : m_session->state().reads()
             ? none
             : tr("%1, as of %2", "no alarms, a time").arg(none, formatter().shortTime(m_session->dataAsOfUs())));
-    m_none->setVisible(open.isEmpty());
+    m_none->setVisible(m_isCompact ? m_alarms.isEmpty() : open.isEmpty());
     for (std::size_t i = 0; i < m_slots.size(); ++i) {
         const Slot& place = m_slots.at(i);
         if (const auto at = static_cast<qsizetype>(i); at < open.size()) {
@@ -273,6 +276,8 @@ void AlarmStrip::showAlarms()
 // are.
 void AlarmStrip::fit()
 {
+    if (m_isCompact)
+        return fitCompact();
     const QVector<Alarm> open = shown();
     const auto answered = std::count_if(m_alarms.begin(), m_alarms.end(),
                                         [](const Alarm& one) { return one.standing != Alarm::Standing::Open; });
@@ -302,6 +307,22 @@ void AlarmStrip::fit()
     m_all->setText(rest.isEmpty() ? tr("All", "alarms") : rest.join(u" · "_s));
     m_all->setAccessibleName(tr("All alarms"));
     m_all->setVisible(!m_alarms.isEmpty());
+}
+
+void AlarmStrip::fitCompact()
+{
+    for (const Slot& place : m_slots) {
+        place.line->hide();
+        place.acknowledge->hide();
+    }
+    m_shelve->hide();
+    m_title->setVisible(m_alarms.isEmpty());
+    m_all->setVisible(!m_alarms.isEmpty());
+    if (m_alarms.isEmpty())
+        return;
+    const int level = std::ranges::min(m_alarms, {}, &Alarm::priority).priority;
+    m_all->setText(tr("Alarms: %1, level %2").arg(m_alarms.size()).arg(level));
+    m_all->setAccessibleName(m_all->text());
 }
 
 QMenu* AlarmStrip::allMenu()
@@ -381,7 +402,7 @@ void AlarmStrip::paintEvent(QPaintEvent*)
     const Tokens& t = tokensFor(this);
     QPainter painter(this);
     painter.fillRect(rect(), t.window);
-    drawHairline(painter, rect(), Qt::TopEdge, t.lineStrong);
+    drawHairline(painter, rect(), Qt::TopEdge, m_isCompact ? t.line : t.lineStrong);
 }
 
 void AlarmStrip::resizeEvent(QResizeEvent* event)

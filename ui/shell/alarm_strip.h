@@ -1,5 +1,6 @@
 // The strip of alarms at the window's foot: always there, whatever page is open. It shows up to three open alarms, an
-// outage first with its effects. A menu has all of them.
+// outage first with its effects. A menu has all of them. A role that cannot acknowledge alarms gets only that menu,
+// in the status line.
 #pragma once
 
 #include "ui/toolkit/db/session.h"
@@ -43,6 +44,7 @@ public:
 
     explicit AlarmStrip(Session* session, QWidget* parent = nullptr);
 
+    bool isCompact() const { return m_isCompact; }
     const QVector<Alarm>& alarms() const { return m_alarms; }
     QVector<Alarm> shown() const; // in the strip itself
     AlarmLine* line(int place) const { return m_slots.at(static_cast<std::size_t>(place)).line; }
@@ -74,6 +76,7 @@ private:
     void take(const Answer& answer);
     void showAlarms();
     void fit();
+    void fitCompact();
     void callOut();
     QVector<Alarm> groupOf(const Alarm& alarm) const; // itself and its open effects
     QString whyNotNow() const;
@@ -82,6 +85,7 @@ private:
     void submit(const Act& act);
 
     Session* m_session;
+    const bool m_isCompact;
     Label *m_title, *m_none, *m_said;
     std::array<Slot, kShown> m_slots{};
     Button *m_shelve, *m_resume, *m_all;

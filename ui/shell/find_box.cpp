@@ -1,6 +1,7 @@
 // Looks after a pause in typing; late answers of an older text are dropped.
 #include "ui/shell/find_box.h"
 
+#include "ui/shell/help_index.h"
 #include "ui/toolkit/widgets/inputs/field.h"
 #include "ui/toolkit/widgets/text/language_change.h"
 
@@ -139,6 +140,12 @@ FindBox::FindBox(QWidget* parent)
     onLanguageChange(this, [this] { retranslate(); });
 }
 
+void FindBox::setPageFinder(std::function<QVector<FindHit>(const QString&)> finder)
+{
+    m_findPages = std::move(finder);
+    retranslate();
+}
+
 void FindBox::focusFind()
 {
     m_field->setFocus(Qt::ShortcutFocusReason);
@@ -179,6 +186,9 @@ void FindBox::take(const QString& text, int page, const FindAnswer& answer)
 void FindBox::showAnswer()
 {
     FindAnswer all;
+    if (m_findPages)
+        all.hits = m_findPages(m_looked);
+    m_pageHits = all.hits.size();
     for (const std::optional<FindAnswer>& one : std::as_const(m_answers)) {
         all.hits += one->hits;
         if (all.problem.isEmpty())
@@ -189,7 +199,8 @@ void FindBox::showAnswer()
     const qsizetype matches = all.hits.size() - std::ssize(related);
     const bool openFirst = std::exchange(m_openFirst, false);
     m_results->setHits(all.hits, !all.problem.isEmpty() ? all.problem : tr("No results for “%1”.").arg(m_looked));
-    if (openFirst && (matches == 1 || all.hits.size() == 1))
+    const bool isPageName = m_pageHits > 0 && foldedForSearch(all.hits.front().title) == foldedForSearch(m_looked);
+    if (openFirst && (matches == 1 || all.hits.size() == 1 || isPageName))
         return pick(0);
     if (m_field->hasFocus())
         showResults();
@@ -210,7 +221,10 @@ void FindBox::pick(int row)
     m_results->setHits({}, {});
     m_looked.clear();
     m_field->clear();
-    Q_EMIT chosen(hit.pageId, hit.id);
+    if (row < m_pageHits)
+        Q_EMIT pageChosen(hit.pageId, hit.id);
+    else
+        Q_EMIT chosen(hit.pageId, hit.id);
 }
 
 bool FindBox::eventFilter(QObject* watched, QEvent* event)
@@ -254,7 +268,8 @@ bool FindBox::eventFilter(QObject* watched, QEvent* event)
 
 void FindBox::retranslate()
 {
-    m_field->setPlaceholderText(tr("Search ID, key, invoice, customer, amount, account"));
+    m_field->setPlaceholderText(m_findPages ? tr("Key, invoice, customer, merchant or page")
+                                            : tr("Search ID, key, invoice, customer, amount, account"));
     m_field->setAccessibleName(tr("Search"));
 }
 

@@ -46,6 +46,8 @@ class FindBox : public QWidget {
 public:
     explicit FindBox(QWidget* parent = nullptr);
     void addPage(DeskPage* page) { m_pages.append(page); } // what finds first is shown first
+    // The pages that a text names. They are listed before the records.
+    void setPageFinder(std::function<QVector<FindHit>(const QString&)> finder);
     void focusFind();
     Field* field() const { return m_field; }
     FindResults* results() const { return m_results; }
@@ -53,6 +55,7 @@ public:
 Q_SIGNALS:
     void left(); // by Esc in an empty field
     void chosen(const QString& pageId, const QString& recordId);
+    void pageChosen(const QString& pageId, const QString& tab);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -68,6 +71,8 @@ private:
     Field* m_field;
     FindResults* m_results;
     QVector<DeskPage*> m_pages;
+    std::function<QVector<FindHit>(const QString&)> m_findPages;
+    qsizetype m_pageHits = 0; // the first results
     QVector<std::optional<FindAnswer>> m_answers; // of m_looked, one a page
     QString m_looked;       // the text that the results belong to
     bool m_openFirst = false; // Enter was pressed before the answer came

@@ -21,8 +21,21 @@ QStringList pageIds()
            u"engines metrics insights handover days reports audit setup workspace"_s.split(u' ');
 }
 
-// "İADE", "iade" and "ıade" are the same word, as are "ödeme" and "odeme".
-QString folded(const QString& text)
+QString headingOf(const QString& markdown)
+{
+    return markdown.section(u'\n', 0, 0).remove(u'#').remove(u'`').trimmed();
+}
+
+QString markdownIn(const QString& page, Language language)
+{
+    static const QHash<QString, QString> shared{{u"withdrawals"_s, u"transfers"_s}, {u"requests"_s, u"overview"_s}};
+    QFile file(u":/help/%1.%2.md"_s.arg(shared.value(page, page), language == Language::Turkish ? u"tr"_s : u"en"_s));
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+} // namespace
+
+QString foldedForSearch(const QString& text)
 {
     return text.normalized(QString::NormalizationForm_D)
         .removeIf([](QChar c) { return c.isMark(); })
@@ -30,19 +43,14 @@ QString folded(const QString& text)
         .replace(u'ı', u'i');
 }
 
-QString headingOf(const QString& markdown)
-{
-    return markdown.section(u'\n', 0, 0).remove(u'#').remove(u'`').trimmed();
-}
-
-} // namespace
-
 QString helpMarkdown(const QString& page)
 {
-    static const QHash<QString, QString> shared{{u"withdrawals"_s, u"transfers"_s}, {u"requests"_s, u"overview"_s}};
-    QFile file(u":/help/%1.%2.md"_s.arg(shared.value(page, page),
-                                        formatter().language() == Language::Turkish ? u"tr"_s : u"en"_s));
-    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    return markdownIn(page, formatter().language());
+}
+
+QStringList helpTitles(const QString& page)
+{
+    return {headingOf(markdownIn(page, Language::English)), headingOf(markdownIn(page, Language::Turkish))};
 }
 
 QVector<HelpHit> helpContents()
@@ -55,10 +63,10 @@ QVector<HelpHit> helpContents()
 
 QVector<HelpHit> searchHelp(const QString& words)
 {
-    const QStringList wanted = folded(words).split(u' ', Qt::SkipEmptyParts);
+    const QStringList wanted = foldedForSearch(words).split(u' ', Qt::SkipEmptyParts);
     const auto matches = [&wanted](const QString& text) {
-        return std::ranges::all_of(wanted,
-                                   [plain = folded(text)](const QString& word) { return plain.contains(word); });
+        return std::ranges::all_of(
+            wanted, [plain = foldedForSearch(text)](const QString& word) { return plain.contains(word); });
     };
     QVector<HelpHit> inHeadings, inText;
     for (const HelpHit& page : helpContents()) {

@@ -7,11 +7,14 @@
 #include "ui/shell/demo_start_page.h"
 #include "ui/shell/find_box.h"
 #include "ui/shell/help_window.h"
+#include "ui/shell/lock_band.h"
+#include "ui/shell/page_search.h"
 #include "ui/shell/reading_order.h"
 #include "ui/shell/setup/first_run_page.h"
 #include "ui/shell/setup/password_dialog.h"
 #include "ui/shell/standing_bands.h"
 #include "ui/shell/top_bar.h"
+#include "ui/toolkit/lists/tabbed_page.h"
 #include "ui/toolkit/page/desk_page.h"
 #include "ui/toolkit/page/page_title.h"
 #include "ui/toolkit/widgets/panels/rail.h"
@@ -46,7 +49,7 @@ constexpr std::int64_t kLongReadUs = 1'000'000; // a list that takes longer is t
 MainWindow::MainWindow(const SignInPlace& place, const QString& login, EmbeddedEngine* engine,
                        const QVector<MakePage>& pages)
     : m_engine(engine), m_makers(pages), m_stack(new QStackedWidget), m_band(new EnvironmentBand(place.environment)),
-      m_signIn(new SignInPage(place, login, engine)), m_idle(new IdleWatch(this)),
+      m_lockBand(new LockBand), m_signIn(new SignInPage(place, login, engine)), m_idle(new IdleWatch(this)),
       m_drop(new FileDrop(this, [this](const QStringList& paths) {
           const DeskPage* page = filePage();
           return page ? page->offerFor(paths) : FileOffer();
@@ -57,6 +60,8 @@ MainWindow::MainWindow(const SignInPlace& place, const QString& login, EmbeddedE
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(m_band);
+    column->addWidget(m_lockBand);
+    m_lockBand->hide();
     column->addWidget(m_stack, 1);
     m_stack->addWidget(m_signIn);
     connect(m_signIn, &SignInPage::signedIn, this, &MainWindow::enter);
@@ -221,8 +226,11 @@ void MainWindow::makePage(int index)
 // The top bar has a search field, and so may a page.
 void MainWindow::connectSearch()
 {
+    QVector<DeskPage*> pages = m_pages;
+    // A merchant comes before the many keys that may begin with its name.
+    std::ranges::stable_partition(pages, [](const DeskPage* page) { return page->id() == u"setup"; });
     for (FindBox* box : m_frame->findChildren<FindBox*>()) {
-        for (DeskPage* page : std::as_const(m_pages))
+        for (DeskPage* page : std::as_const(pages))
             if (page->finds())
                 box->addPage(page);
         connect(box, &FindBox::chosen, this, [this](const QString& pageId, const QString& recordId) {
@@ -230,6 +238,13 @@ void MainWindow::connectSearch()
             m_page->focusContent();
         });
     }
+    m_top->findBox()->setPageFinder([this](const QString& text) { return findPages(m_entries, text); });
+    connect(m_top->findBox(), &FindBox::pageChosen, this, [this](const QString& pageId, const QString& tab) {
+        lead(pageId, [tab](DeskPage* page) {
+            if (auto* tabbed = qobject_cast<TabbedPage*>(page); tabbed && !tab.isEmpty())
+                tabbed->tabs()->setCurrentIndex(tab.toInt());
+        });
+    });
 }
 
 void MainWindow::begin()
@@ -276,12 +291,27 @@ void MainWindow::lock()
         }
     m_signIn->setLocked(m_session->facts().login);
     m_stack->setCurrentWidget(m_signIn);
+    showLockBand();
     retitle();
+}
+
+void MainWindow::showLockBand()
+{
+    m_lockBand->setVisible(m_locked);
+    if (!m_locked)
+        return;
+    LockBand::Counts counts;
+    for (const RailEntry& entry : std::as_const(m_entries))
+        if (const std::int64_t count = badgeOf(entry);
+            entry.item.id == u"unknown" || (count > 0 && !entry.item.isUnderMore))
+            counts.append({entry.item.word, count});
+    m_lockBand->showState(m_alarms->alarms(), counts, m_session->state().reads());
 }
 
 void MainWindow::unlock()
 {
     m_locked = false;
+    showLockBand();
     m_idle->touch();
     m_signIn->setLocked({});
     m_stack->setCurrentWidget(m_frame);
@@ -299,6 +329,7 @@ void MainWindow::unlock()
 void MainWindow::leave()
 {
     m_locked = false;
+    showLockBand();
     for (const QPointer<QDialog>& dialog : std::exchange(m_hiddenDialogs, {}))
         delete dialog.data();
     m_ownWindows.clear();
@@ -337,9 +368,12 @@ QWidget* MainWindow::buildFrame()
     middle->addWidget(buildMiddle(), 1);
     column->addLayout(middle, 1);
     m_alarms = new AlarmStrip(m_session.get());
-    column->addWidget(m_alarms);
     m_status = new StatusLine;
-    column->addWidget(m_status);
+    auto* foot = new QBoxLayout(m_alarms->isCompact() ? QBoxLayout::RightToLeft : QBoxLayout::TopToBottom);
+    foot->setSpacing(0);
+    foot->addWidget(m_alarms);
+    foot->addWidget(m_status);
+    column->addLayout(foot);
     connect(m_rail, &Rail::activated, this, [this](const QString& id) { lead(id, {}); });
     connect(m_alarms, &AlarmStrip::placeWanted, this, [this](const AlarmPlace& place) {
         lead(place.page, [place](DeskPage* page) {
@@ -579,17 +613,22 @@ void MainWindow::fillRail()
 void MainWindow::showBadges()
 {
     for (const RailEntry& entry : std::as_const(m_entries)) {
-        std::int64_t waiting = 0;
-        for (qsizetype i = 0; i < entry.pages.size(); ++i) {
-            waiting += entry.pages.at(i)->badge();
+        for (qsizetype i = 0; i < entry.pages.size(); ++i)
             if (auto* title = entry.pages.size() > 1 ? entry.pages.at(i)->findChild<PageTitle*>() : nullptr)
                 title->showTabs(entry.pages, i, !entry.item.isUnderMore);
-        }
-        if (entry.item.id == u"unknown" && m_pulse->facts()) // it follows payments, which hidden pages do not
-            waiting = m_pulse->facts()->unknown;
-        m_rail->setBadge(entry.item.id,
-                         entry.item.isUnderMore ? 0 : static_cast<int>(std::min<std::int64_t>(waiting, 99'999)));
+        const std::int64_t waiting = entry.item.isUnderMore ? 0 : std::min<std::int64_t>(badgeOf(entry), 99'999);
+        m_rail->setBadge(entry.item.id, static_cast<int>(waiting));
     }
+}
+
+std::int64_t MainWindow::badgeOf(const RailEntry& entry) const
+{
+    if (entry.item.id == u"unknown" && m_pulse->facts()) // it follows payments, which hidden pages do not
+        return m_pulse->facts()->unknown;
+    std::int64_t waiting = 0;
+    for (const DeskPage* page : entry.pages)
+        waiting += page->badge();
+    return waiting;
 }
 
 // What every page stands under: one mechanism, so that none can forget it.
@@ -609,6 +648,7 @@ void MainWindow::showStanding()
     m_engineBand->showNotice(engineNotice(
         own ? &*own : nullptr, connection ? std::optional<PulseFacts>() : m_pulse->facts(), m_session->serverNowUs()));
     showBadges();
+    showLockBand();
     showStatus();
 }
 

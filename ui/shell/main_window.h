@@ -27,6 +27,7 @@ class QMenu;
 namespace tekil::ui {
 
 class DemoStartPage;
+class LockBand;
 
 class MainWindow : public QWidget {
     Q_OBJECT
@@ -109,6 +110,8 @@ private:
     void showHistory();
     void showStanding();
     void showBadges();
+    std::int64_t badgeOf(const RailEntry& entry) const;
+    void showLockBand();
     void act(Notice::Act act);
     DeskPage* filePage() const; // the one that takes files
     QWidget* inspector() const { return m_page ? m_page->inspector() : nullptr; }
@@ -134,6 +137,7 @@ private:
     QStackedWidget* m_stack;
     EnvironmentBand* m_band;
     bool m_offersFirstRun = true; // by itself, once
+    LockBand* m_lockBand;
     SignInPage* m_signIn;
     std::unique_ptr<Session> m_session;
     QPointer<QWidget> m_frame;

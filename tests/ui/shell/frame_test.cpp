@@ -14,6 +14,7 @@
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/find_box.h"
+#include "ui/shell/lock_band.h"
 #include "ui/shell/resume_dialog.h"
 #include "ui/shell/shelve_dialog.h"
 #include "ui/toolkit/lists/saved_views.h"
@@ -129,7 +130,12 @@ private Q_SLOTS:
         m_console->seed().payment("Completed", "2");
         openCase(failed, "bank-1");
         oldUnknown("3");
-        signIn(u"support1"_s);
+        signIn(u"support1"_s); // who cannot acknowledge them has them in the status line
+        QTRY_COMPARE_WITH_TIMEOUT(strip()->allButton()->text(), u"Alarms: 2, level 1"_s, kWait);
+        QVERIFY(!strip()->line(0)->isVisible() && !strip()->acknowledgeButton(0)->isVisible());
+        QCOMPARE(strip()->geometry().top(), m_window->statusLine()->geometry().top());
+        QVERIFY(menuNamed(strip()->allMenu(), u"Oldest Unknown payment"_s));
+        signIn();
         QTRY_COMPARE_WITH_TIMEOUT(strip()->shown().size(), 2, kWait);
         QVERIFY(strip()->line(0)->text().startsWith(u"Oldest Unknown payment: 26 h"_s));
         QCOMPARE(strip()->line(0)->accessibleName().left(8), u"Alarm 1:"_s);
@@ -145,9 +151,6 @@ private Q_SLOTS:
         }
         shootScreens(*m_window, u"two-alarms"_s);
         settle();
-        // Support sees them; answering is for those who act, and the button says so.
-        QVERIFY(!strip()->acknowledgeButton(0)->isEnabled());
-        QVERIFY(strip()->acknowledgeButton(0)->toolTip().contains(u"is read-only here"_s));
         QTest::mouseClick(strip()->line(0), Qt::LeftButton);
         QCOMPARE(m_window->page()->id(), u"unknown"_s);
         QTest::mouseClick(strip()->line(1), Qt::LeftButton);
@@ -155,6 +158,23 @@ private Q_SLOTS:
         auto* cases = static_cast<reconciliation::ReconciliationPage*>(m_window->page())->cases();
         QTRY_COMPARE_WITH_TIMEOUT(cases->model()->rowCount(), 1, kWait);
         QCOMPARE(cases->filter(), u"critical"_s);
+    }
+
+    void aLockedWindowKeepsTheAlarmLevelAndTheCounts()
+    {
+        signIn();
+        m_window->lock();
+        const auto* band = m_window->findChild<LockBand*>();
+        QVERIFY(band->isVisible());
+        QCOMPARE(band->sentence(), u"No alarms."_s);
+        oldUnknown("45982");
+        m_console->seed().ringDoorbell();
+        QTRY_COMPARE_WITH_TIMEOUT(band->sentence(), u"Alarm level 1. Alarms: 1, of which new: 1."_s, kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(band).contains(u"Unknown: 1"_s), kWait);
+        for (const QString& personal : {u"45982"_s, u"C-20418"_s, u"1,000"_s, u"shop"_s})
+            QVERIFY2(!textsUnder(band).contains(personal), qPrintable(personal));
+        m_window->signInPage()->signIn(u"operations1"_s, u"right"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->isLocked() && !band->isVisible(), kWait);
     }
 
     void anOutageComesFirstWithItsEffectsAndAcknowledgedAlarmsLast()
