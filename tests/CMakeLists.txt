@@ -219,7 +219,8 @@ if(TEKIL_UI)
   tekil_tests(ui pages/messages tekil_test_ui PAGES payments messages record)
   tekil_tests(ui pages/reports tekil_test_ui)
   add_dependencies(test_ui_reports tekild) # it verifies the signed export
-  tekil_tests(ui pages/setup tekil_test_ui PAGES approvals setup)
+  tekil_tests(ui pages/setup tekil_test_ui PAGES approvals setup overview inbox unknown record messages)
+  tekil_tests(ui pages/lists tekil_test_ui)
   tekil_tests(ui shell/first_run tekil_test_ui tekil_console_engine) # this and the next two have a real engine
   tekil_tests(ui walk tekil_test_ui tekil_console_engine)
   tekil_tests(ui shell/engine tekil_test_ui tekil_console_engine)
