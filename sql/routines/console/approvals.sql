@@ -90,6 +90,11 @@ begin
     if look.facts ? 'evidence' then
         look.effect := look.effect || jsonb_build_object('evidence', look.facts -> 'evidence', 'operation', look.facts -> 'operation');
     end if;
+    if kind = 'force_match' then
+        look.effect := look.effect || jsonb_build_object('suggestion', tekil.confirmed_suggestion(object_id, evidence));
+    elsif look.effect ? 'ends' then
+        look.effect := look.effect || jsonb_build_object('names', console.operation_names(look.effect));
+    end if;
     return look.effect || jsonb_build_object('objectId', look.object_id, 'objectVersion', look.object_version,
         'effectHash', look.effect_hash, 'currency', look.currency, 'amountMinor', look.amount_minor,
         'exponent', (select c.exponent from tekil.currency c where c.code = look.currency), 'warnings', look.warnings,
@@ -111,6 +116,46 @@ begin
 end
 $$;
 grant execute on function console.preview_action(text, text, bigint, jsonb) to tekil_support, tekil_auditor, tekil_admin;
+
+-- The records that an action would change: see tekil.dry_run. It needs a transaction that may write, and leaves
+-- nothing behind. The reason may be null.
+create function console.preview_changes(kind text, object_id text, amount_minor bigint, evidence jsonb,
+    reason_code text) returns jsonb
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+declare
+    me constant tekil.operator := tekil.caller();
+    problem constant text := coalesce(tekil.standing(me), case when tekil.kind_problem(kind, me.role, true) is not null
+                                                               then tekil.kind_problem(kind, me.role, false) end);
+    result jsonb;
+begin
+    if problem is not null then
+        return tekil.answer(problem);
+    end if;
+    result := tekil.dry_run(kind, object_id, amount_minor, evidence, reason_code, me);
+    if console.reads_customers() or not result ? 'changes' then
+        return result;
+    end if;
+    return jsonb_build_object('changes', array(
+        select case when c ->> 'object' = 'entry' then c - 'name' else c end
+          from jsonb_array_elements(result -> 'changes') c));
+end
+$$;
+grant execute on function console.preview_changes(text, text, bigint, jsonb, text) to tekil_operations, tekil_admin;
+
+-- The invoice or reference of each operation, by its id, for the first 1,000 that the effect of a file resolves.
+create function console.operation_names(effect jsonb) returns jsonb
+    language sql stable security definer
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    select jsonb_object_agg(e.id, (select s.name from tekil.outcome_subject s where s.id = e.id))
+      from (select tekil.uuid_of(coalesce(x ->> 'operationId', x ->> 'withdrawalId')) as id
+              from jsonb_array_elements(effect -> 'ends') x limit 1000) e
+     where e.id is not null
+$$;
+grant execute on function console.operation_names(jsonb) to tekil_support, tekil_auditor, tekil_admin;
 
 -- What became of one's own act: its stored answer, or that it never arrived. Of somebody else's act it tells nothing.
 create function console.act(client_action_id uuid) returns jsonb
@@ -180,13 +225,15 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
             when y.withdrawal_id is not null then jsonb_build_object('reference', y.reference)
             when r.effect ? 'bulk' then r.effect -> 'bulk' || jsonb_strip_nulls(jsonb_build_object('skipped', r.facts -> 'skipped',
                 -- The items that were resolved, or still can be.
-                'current', case when s.is_open or r.state in ('executed', 'failed') then (
+                'current', (
                     select jsonb_build_object('payments', coalesce(sum(t.payments), 0), 'totals', jsonb_agg(t order by t.currency collate "C"))
                       from (select x.currency, count(*) as payments, least(sum(i.amount_minor), 9e18)::bigint as "amountMinor"
                               from tekil.action_item i
                              cross join lateral (select u.currency, u.status from tekil.outcome_subject u where u.id = i.operation_id offset 0) x
-                             where i.request_id = r.request_id and (i.state = 'applied' or i.state = 'waiting' and s.is_open and x.status = 'Unknown')
-                             group by x.currency) t) end))
+                             where i.request_id = r.request_id and (i.state = 'applied' or i.state = 'waiting' and x.status = 'Unknown')
+                             group by x.currency) t)))
+            when r.effect ? 'payouts'
+                then jsonb_build_object('payouts', jsonb_path_query_array(r.effect, '$.payouts[*].reference'))
             when r.effect ? 'caseKind' then jsonb_build_object('caseKind', r.effect -> 'caseKind')
             else r.effect -> 'setup' end as about,
        y.withdrawal_id,
@@ -218,18 +265,18 @@ select s.request_id, s.version, s.from_state, s.to_state, s.cause, (extract(epoc
   from tekil.action_state_change s;
 grant select on console.action_step to tekil_support, tekil_auditor, tekil_admin;
 
--- The items of a bulk request, as a JSON array in the form of its preview. Before the decision, an item that has changed since
+-- The items of a bulk request, as a JSON array in the form of its preview. Until it is executed, an item that has changed since
 -- the request was made has the state `changed`: it would be skipped.
 create function console.action_items(request uuid) returns jsonb
     language sql stable security definer
     set search_path = pg_catalog
     set jit = off
 as $$
-    with asked as (select k.item_kind, r.state = 'pending' as is_pending
+    with asked as (select k.item_kind, r.state not in ('executing', 'executed', 'failed') as is_unexecuted
                      from tekil.action_request r join tekil.action_kind k on k.kind = r.kind where r.request_id = request),
     items as materialized (select i.*, coalesce(i.kind, a.item_kind) as outcome from asked a, tekil.action_item i where i.request_id = request),
     latest as materialized (
-        select c.* from (select array_agg(i.operation_id) as ids, array_agg(i.outcome) as kinds from asked a, items i where a.is_pending) w
+        select c.* from (select array_agg(i.operation_id) as ids, array_agg(i.outcome) as kinds from asked a, items i where a.is_unexecuted) w
          cross join lateral tekil.resolution_items(w.ids, w.kinds, null) c)
     select coalesce(jsonb_agg(jsonb_strip_nulls((select j.facts from tekil.item_json j where j.operation_id = i.operation_id)
                || jsonb_build_object('amountMinor', i.amount_minor, 'conflict', coalesce(c.conflict, i.conflict), 'kind', i.outcome,
@@ -237,7 +284,7 @@ as $$
                       'evidence', case when num_nonnulls(c.conflict, i.conflict, c.provider_evidence) > 0 or i.code in ('stale', 'contrary_evidence')
                                        then tekil.outcome_evidence(i.operation_id) end,
                       'code', i.code, 'detail', i.detail,
-                      'state', case when a.is_pending and c.item_hash is distinct from i.item_hash then 'changed' else i.state end))), '[]')
+                      'state', case when a.is_unexecuted and c.item_hash is distinct from i.item_hash then 'changed' else i.state end))), '[]')
       from asked a cross join items i left join latest c on c.operation_id = i.operation_id
 $$;
 grant execute on function console.action_items(uuid) to tekil_support, tekil_auditor, tekil_admin;

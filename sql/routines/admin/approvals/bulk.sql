@@ -167,7 +167,6 @@ as $$
 declare
     held tekil.action_request;
     problem text;
-    run tekil.action_run;
 begin
     select * into held from tekil.action_request r where r.request_id = item.request_id;
     problem := tekil.request_standing(held, held.deciders_needed);
@@ -186,9 +185,7 @@ begin
     if problem is not null then
         return row ('stale', problem, '{}')::tekil.action_run;
     end if;
-    execute format('select r.* from (select $1, $2) a (held, posted_by), tekil.%s r', (tekil.action_handler(held.kind)).execution)
-       into run using held, 'request ' || held.request_id;
-    return run;
+    return tekil.run_handler(held, 'request ' || held.request_id);
 end
 $$;
 

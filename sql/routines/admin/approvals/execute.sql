@@ -28,7 +28,7 @@ begin
         if look.code is not null or look.effect_hash <> held.effect_hash then
             run := row ('stale', coalesce(look.code, 'stale'), look.facts);
         else
-            execute format('select r.* from (select $1, $2) a (held, posted_by), tekil.%s r', execution) into run using held, posted_by;
+            run := tekil.run_handler(held, posted_by);
         end if;
     end if;
     if run.state is null then
@@ -44,6 +44,21 @@ begin
 end
 $$;
 grant execute on function tekil.execute_action(uuid, bigint, uuid) to tekil_engine;
+
+-- Runs the execution that tekil.action_handler lists for a request's kind. The caller holds the request's object.
+create or replace function tekil.run_handler(held tekil.action_request, posted_by text) returns tekil.action_run
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    run tekil.action_run;
+begin
+    execute format('select r.* from (select $1, $2) a (held, posted_by), tekil.%s r',
+                   (tekil.action_handler(held.kind)).execution)
+       into run using held, posted_by;
+    return run;
+end
+$$;
 
 -- Takes approved requests that no other engine works on, under a lease. What this engine has taken before and not executed,
 -- as after a lost answer, it takes again.

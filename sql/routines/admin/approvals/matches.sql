@@ -12,6 +12,24 @@ begin
 end
 $$;
 
+-- The settlement line or deposit of the open suggestion that this manual match confirms, or null if it confirms none.
+create or replace function tekil.confirmed_suggestion(object_id text, evidence jsonb) returns jsonb
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select jsonb_strip_nulls(jsonb_build_object('file', f.name, 'physicalLine', l.physical_line,
+               'providerReference', coalesce(l.provider_ref, l.other_refs ->> 'bank'), 'amountMinor', l.amount_minor,
+               'currency', l.currency))
+      from tekil.settlement_proposal p
+      join tekil.settlement_line l on l.line_id = p.line_id
+      join tekil.settlement_file f on f.file_id = l.file_id
+     where p.outcome is null
+       and (object_id = 'proposal-' || p.proposal_id
+            or object_id = p.case_id::text and p.payment_id = tekil.uuid_of(evidence ->> 'payment')
+            or p.payouts = tekil.payouts_about(object_id) and evidence ->> 'deposit' = p.line_id::text)
+     limit 1
+$$;
+
 -- What matching a case's settlement line to a payment by hand would do. The payment stands in the evidence:
 -- {"payment":"…"} beside what proves it. The money must be the same: of other money an unknown payment is resolved as charged
 -- with its amount.

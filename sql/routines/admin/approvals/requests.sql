@@ -17,7 +17,10 @@ declare
 begin
     problem := coalesce(tekil.kind_problem(request_action.kind, me.role, false),
         case when not exists (select from tekil.action_reason r where r.kind = request_action.kind
-                                 and r.code = request_action.reason_code) then 'reason_invalid' end,
+                                 and r.code = request_action.reason_code) then 'reason_invalid'
+             when request_action.reason_code = 'suggested'
+                  and tekil.confirmed_suggestion(request_action.object_id, request_action.evidence) is null
+             then 'reason_invalid' end,
         tekil.text_problem(request_action.reason, 2000, true),
         tekil.evidence_problem(request_action.kind, request_action.evidence));
     if problem is not null then

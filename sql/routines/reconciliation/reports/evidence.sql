@@ -120,7 +120,8 @@ begin
     return query
     select jsonb_build_object('source', 'case', 'key', 'case ' || c.case_id, 'caseKind', c.kind, 'page', 'reconciliation',
                'supports', case when c.kind in ('late_decline', 'missing_charge') then 'not_happened' else 'happened' end,
-               'recordId', 'case/' || c.case_id)
+               'recordId', 'case/' || c.case_id,
+               'isRetracted', case when c.kind = 'late_decline' then tekil.is_retracted(c) end)
       from tekil.reconciliation_case c
      where c.operation_id = subject.id and c.state = 'open'
        and c.kind in ('late_capture', 'late_authorization', 'duplicate_charge', 'late_decline', 'missing_charge')
