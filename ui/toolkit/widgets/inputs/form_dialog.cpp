@@ -4,8 +4,11 @@
 #include "ui/toolkit/widgets/theme/tekil_style.h"
 
 #include <QBoxLayout>
+#include <QComboBox>
 #include <QKeyEvent>
+#include <QLineEdit>
 #include <QPainter>
+#include <QPlainTextEdit>
 #include <QScreen>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -13,6 +16,7 @@
 #include <QStyle>
 
 #include <algorithm>
+#include <utility>
 
 namespace tekil::ui {
 
@@ -202,8 +206,45 @@ void FormDialog::grow()
         move(x(), std::max(available.top(), y() - overflow));
 }
 
+bool FormDialog::isChanged() const
+{
+    const auto hasLines = [](const QPlainTextEdit* field) {
+        return field->document()->isModified() && !field->document()->isEmpty();
+    };
+    return m_isChanged || std::ranges::any_of(findChildren<QLineEdit*>(), &QLineEdit::isModified)
+           || std::ranges::any_of(findChildren<QPlainTextEdit*>(), hasLines);
+}
+
+// Asking again, as a second Escape does, keeps the form.
+void FormDialog::askToDiscard()
+{
+    if (m_discard) {
+        m_discard->hide();
+        return std::exchange(m_discard, nullptr)->deleteLater();
+    }
+    m_discard = new MessageBand(MessageBand::Kind::Warning);
+    m_discard->setText(tr("Discard what you have entered?"));
+    connect(m_discard->addButton(tr("Keep editing")), &Button::clicked, this, &FormDialog::askToDiscard);
+    connect(m_discard->addButton(tr("Discard")), &Button::clicked, this, &QDialog::reject);
+    auto* whole = static_cast<QVBoxLayout*>(layout());
+    whole->insertWidget(whole->indexOf(m_band) + 1, m_discard);
+    m_discard->show();
+    grow();
+}
+
+void FormDialog::closeEvent(QCloseEvent* event)
+{
+    if (!event->spontaneous() || !isChanged())
+        return QDialog::closeEvent(event);
+    event->ignore();
+    if (!m_discard)
+        askToDiscard();
+}
+
 void FormDialog::keyPressEvent(QKeyEvent* event)
 {
+    if (event->key() == Qt::Key_Escape && isChanged())
+        return askToDiscard();
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (!isEnter || focusWidget() == m_cancel)
         QDialog::keyPressEvent(event);
@@ -213,6 +254,12 @@ void FormDialog::showEvent(QShowEvent* event)
 {
     resize(px(m_width), wantedHeight()); // first, because it is centred at this size
     QDialog::showEvent(event);
+    // These signals come only from the operator, never from filling the form.
+    for (const QComboBox* list : findChildren<QComboBox*>())
+        connect(list, &QComboBox::activated, this, &FormDialog::setChanged, Qt::UniqueConnection);
+    for (const QAbstractButton* button : findChildren<QAbstractButton*>())
+        if (button->isCheckable())
+            connect(button, &QAbstractButton::clicked, this, &FormDialog::setChanged, Qt::UniqueConnection);
     grow();
 }
 

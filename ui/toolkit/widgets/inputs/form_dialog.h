@@ -7,6 +7,7 @@
 #include "ui/toolkit/widgets/theme/environment.h"
 
 #include <QDialog>
+#include <QPointer>
 
 class QHBoxLayout;
 class QScrollArea;
@@ -65,21 +66,29 @@ public:
     Button* actButton() const { return m_act; } // no default; its key is Ctrl+Enter
     void grow(); // its body has become longer
     void setSteadyHeight(int height) { m_steadyHeight = height; } // whatever its body needs
+    // Escape and the window's close button ask before they discard what the operator has entered. Cancel does not.
+    bool isChanged() const;
+    void setChanged() { m_isChanged = true; } // for input other than text, lists and check boxes
+    MessageBand* discardBand() const { return m_discard; }
 
 protected:
     void keyPressEvent(QKeyEvent* event) override; // Enter in a field does not throw the form away
+    void closeEvent(QCloseEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
     int wantedHeight() const;
+    void askToDiscard();
 
     Label *m_title, *m_subtitle;
     QScrollArea* m_scroll;
     QVBoxLayout* m_body;
     MessageBand* m_band;
+    QPointer<MessageBand> m_discard; // while it asks
     Button *m_cancel, *m_act;
     int m_width, m_steadyHeight = 0;
+    bool m_isChanged = false;
 };
 
 } // namespace tekil::ui
