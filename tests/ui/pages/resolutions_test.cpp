@@ -33,7 +33,6 @@ class ResolutionsTest : public QObject {
         form->reasonCodeField()->setCurrentIndex(1);
         form->reasonField()->setPlainText(u"Confirmed by the provider"_s);
         form->evidenceKindField()->setCurrentIndex(form->evidenceKindField()->findData(u"provider_statement"_s));
-        form->evidenceField()->setPlainText(u"Ticket 7"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview(), kWait);
         QVERIFY(form->geometry().bottom() <= form->screen()->availableGeometry().bottom());
         form->actButton()->click();

@@ -74,7 +74,6 @@ class RolesTest : public ConsoleTest {
         pick(form->reasonCodeField(), u"provider_answer"_s);
         pick(form->evidenceKindField(), u"provider_statement"_s);
         QTest::keyClicks(form->reasonField(), u"bank says no"_s);
-        QTest::keyClicks(form->evidenceField(), u"letter 12"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->actButton()->isEnabled(), kWait);
         QTest::mouseClick(form->actButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!form || !form->isVisible(), kWait);

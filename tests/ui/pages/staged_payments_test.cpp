@@ -158,7 +158,6 @@ private Q_SLOTS:
         m_window->showPage(u"payments"_s);
         actions::RequestDialog* form = fillIn(inspect(hold)->acts()->button(u"resolve"_s), u"resolve_not_charged"_s);
         pick(form->evidenceKindField(), u"provider_statement"_s);
-        form->evidenceField()->setPlainText(u"Letter 12"_s);
         QTRY_VERIFY(textsUnder(form).contains(u"The payment can be captured or canceled again."_s));
         form->actButton()->click();
         QCOMPARE(approveAndExecute(), "executed"s);

@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(form->reasonCodeField()->findData(u"fraud"_s), -1);
         QCOMPARE(form->reasonCodeField()->view()->sizeHintForRow(1), px(28));
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview(), kWait);
-        form->evidenceField()->setPlainText(u"Ticket 7"_s);
+        form->reasonField()->setPlainText(u"Ticket 7"_s);
         QVERIFY(form->hasPreview());
         shootScreens(*form, u"truth-form-not-charged"_s);
         m_console->settlement().file("friday.csv", {{"sale", id, "BNK-9", 100'000}});

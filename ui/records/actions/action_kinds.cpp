@@ -14,21 +14,27 @@ struct Text {
     Q_DECLARE_TR_FUNCTIONS(ActionKinds)
 };
 
+// A form may not know its amount yet.
+QString requestButton(const QString& pattern, const ActionFacts& f)
+{
+    return f.money.isEmpty() || f.money == u"–" ? Text::tr("Request approval") : pattern.arg(f.money);
+}
+
 ActionText forceMatch(const ActionFacts& f)
 {
-    return {
-        .name = Text::tr("Manual match"),
-        .effect
-        = f.invoice.isEmpty()
-              ? Text::tr("Match the %1 bank deposit to the payout of %2.", "an amount, a case").arg(f.money, f.object)
-              : Text::tr("Match the %1 charge at %2 (case %3) to invoice %4.")
-                    .arg(f.money, f.provider, f.objectId, f.invoice),
-        .caseButton = f.caseKind.startsWith(u"payout"_s) ? Text::tr("Match to a deposit…")
-                                                         : Text::tr("Match to a payment…"),
-        .formTitle = Text::tr("Request a match"),
-        .formSubtitle
-        = Text::tr("Match %1 at %2 to %3.", "an amount, a provider, a reference").arg(f.money, f.provider, f.object),
-        .formButton = Text::tr("Request match of %1").arg(f.money)};
+    return {.name = Text::tr("Manual match"),
+            .effect = f.invoice.isEmpty()
+                          ? Text::tr("Match the %1 bank deposit to %2.", "an amount, a payout").arg(f.money, f.object)
+                          : Text::tr("Match the %1 charge at %2 (case %3) to invoice %4.")
+                                .arg(f.money, f.provider, f.objectId, f.invoice),
+            .summary = Text::tr("the match of %1, %2").arg(f.money, f.object),
+            .approveButton = Text::tr("Approve match of %1").arg(f.money),
+            .caseButton = f.caseKind.startsWith(u"payout"_s) ? Text::tr("Match to a deposit…")
+                                                             : Text::tr("Match to a payment…"),
+            .formTitle = Text::tr("Request a match"),
+            .formSubtitle = Text::tr("Match %1 at %2 to %3.", "an amount, a provider, a reference")
+                                .arg(f.money, f.provider, f.object),
+            .formButton = requestButton(Text::tr("Request match of %1"), f)};
 }
 
 ActionText returnCharge(const ActionFacts& f)
@@ -36,6 +42,8 @@ ActionText returnCharge(const ActionFacts& f)
     return {.name = Text::tr("Mark charge as refunded"),
             .effect = Text::tr("Mark the %1 charge in case %2 as refunded by the provider. No entries are posted.")
                           .arg(f.money, f.objectId),
+            .summary = Text::tr("marking the %1 charge as refunded, %2").arg(f.money, f.object),
+            .approveButton = Text::tr("Approve marking %1 as refunded").arg(f.money),
             .caseButton = Text::tr("Mark as refunded…"),
             .formTitle = Text::tr("Mark charge as refunded"),
             .formSubtitle = Text::tr("%1 has refunded the charge in this case. No payment is changed.").arg(f.provider),
@@ -48,6 +56,7 @@ ActionText refundCharge(const ActionFacts& f)
             .effect = Text::tr("Refund the extra charge of %1 on invoice %2 through %3. The payment does not change.")
                           .arg(f.money, f.invoice, f.provider),
             .summary = Text::tr("refund of the extra charge of %1, %2", "an amount, an invoice").arg(f.money, f.object),
+            .approveButton = Text::tr("Approve refund of the extra %1").arg(f.money),
             .caseButton = Text::tr("Refund the charge…"),
             .formTitle = Text::tr("Refund the extra charge"),
             .formSubtitle = Text::tr("%1 returns the extra charge on invoice %2 to the customer. The payment and the "
@@ -56,32 +65,65 @@ ActionText refundCharge(const ActionFacts& f)
             .formButton = Text::tr("Request approval")};
 }
 
-// A resolution is named after the operation that it ends.
-ActionText paymentResolution(const ActionFacts& f, const QString& name, const QString& outcome, const QString& effect)
+// The texts of one outcome. %1 is the amount; in the summary, %2 is the object.
+struct OutcomeText {
+    QString name, summary, formButton, approveButton;
+};
+
+ActionText resolution(const ActionFacts& f, const OutcomeText& outcome, const QString& effect)
 {
-    return {.name = name,
+    return {.name = outcome.name,
             .effect = effect,
-            .summary
-            = Text::tr("marking %1 as %2, %3", "an amount, an outcome, an invoice").arg(f.money, outcome, f.object),
-            .caseButton = name + u'…',
-            .formTitle = name,
-            .formButton = Text::tr("Request to mark %1 as %2", "an amount, an outcome").arg(f.money, outcome)};
+            .summary = outcome.summary.arg(f.money, f.object),
+            .approveButton = outcome.approveButton.arg(f.money),
+            .caseButton = outcome.name + u'…',
+            .formTitle = outcome.name,
+            .formButton = requestButton(outcome.formButton, f)};
+}
+
+// A payment's resolution is named after the operation that it ends.
+OutcomeText chargedOutcome(const QString& operation)
+{
+    if (operation == u"capture"_s)
+        return {Text::tr("Mark as captured"), Text::tr("marking %1 as captured, %2"),
+                Text::tr("Request to mark %1 as captured"), Text::tr("Approve marking %1 as captured")};
+    return {Text::tr("Mark as charged"), Text::tr("marking %1 as charged, %2"),
+            Text::tr("Request to mark %1 as charged"), Text::tr("Approve marking %1 as charged")};
+}
+
+OutcomeText notChargedOutcome(const QString& operation)
+{
+    if (operation == u"capture"_s)
+        return {Text::tr("Mark as not captured"), Text::tr("marking %1 as not captured, %2"),
+                Text::tr("Request to mark %1 as not captured"), Text::tr("Approve marking %1 as not captured")};
+    if (operation == u"cancellation"_s || operation == u"hold"_s)
+        return {Text::tr("Mark as canceled"), Text::tr("marking %1 as canceled, %2"),
+                Text::tr("Request to mark %1 as canceled"), Text::tr("Approve marking %1 as canceled")};
+    if (operation == u"authorization"_s)
+        return {Text::tr("Mark as not authorized"), Text::tr("marking %1 as not authorized, %2"),
+                Text::tr("Request to mark %1 as not authorized"), Text::tr("Approve marking %1 as not authorized")};
+    return {Text::tr("Mark as not charged"), Text::tr("marking %1 as not charged, %2"),
+            Text::tr("Request to mark %1 as not charged"), Text::tr("Approve marking %1 as not charged")};
 }
 
 ActionText resolveCharged(const ActionFacts& f)
 {
-    const QString effect = Text::tr("Mark invoice %1 as charged by %2. %3 moves from account %4 to account %6, for %5.")
-                               .arg(f.invoice, f.provider, f.money, f.payer, f.merchant, f.collection);
-    if (f.operation == u"capture"_s)
-        return paymentResolution(f, Text::tr("Mark as captured"), Text::tr("captured", "an outcome"), effect);
-    return paymentResolution(f, Text::tr("Mark as charged"), Text::tr("charged", "an outcome"), effect);
+    return resolution(f, chargedOutcome(f.operation),
+                      f.customer.isEmpty()
+                          ? Text::tr("Mark invoice %1 as charged by %2. %3 goes to %4.")
+                                .arg(f.invoice, f.provider, f.money, f.merchant)
+                          : Text::tr("Mark invoice %1 as charged by %2. %3 goes from customer %5 to %4.")
+                                .arg(f.invoice, f.provider, f.money, f.merchant, f.customer));
 }
 
 ActionText resolveAuthorized(const ActionFacts& f)
 {
-    return paymentResolution(
-        f, f.operation == u"cancellation"_s ? Text::tr("Mark as still authorized") : Text::tr("Mark as authorized"),
-        Text::tr("authorized", "an outcome"),
+    OutcomeText outcome{Text::tr("Mark as authorized"), Text::tr("marking %1 as authorized, %2"),
+                        Text::tr("Request to mark %1 as authorized"), Text::tr("Approve marking %1 as authorized")};
+    if (f.operation == u"cancellation"_s)
+        outcome.name = Text::tr("Mark as still authorized");
+    return resolution(
+        f, outcome,
         Text::tr("Mark invoice %1 as authorized by %2. The hold of %3 can then be captured or canceled.", "an effect")
             .arg(f.invoice, f.provider, f.money));
 }
@@ -96,62 +138,58 @@ QString notChargedEffect(const ActionFacts& f)
                    "Mark invoice %1 as canceled at %2. The payment of %3 is Canceled, and any reservation is released.",
                    "an effect")
             .arg(f.invoice, f.provider, f.money);
-    return Text::tr("Mark invoice %1 as not charged by %2. The payment of %3 fails, and any reservation on "
-                    "account %4 is released.")
-        .arg(f.invoice, f.provider, f.money, f.payer);
+    return Text::tr("Mark invoice %1 as not charged by %2. The payment of %3 fails, and any reservation is released.")
+        .arg(f.invoice, f.provider, f.money);
 }
 
 ActionText resolveNotCharged(const ActionFacts& f)
 {
-    const QString effect = notChargedEffect(f);
-    if (f.operation == u"capture"_s)
-        return paymentResolution(f, Text::tr("Mark as not captured"), Text::tr("not captured", "an outcome"), effect);
-    if (f.operation == u"cancellation"_s || f.operation == u"hold"_s)
-        return paymentResolution(f, Text::tr("Mark as canceled"), Text::tr("canceled", "an outcome"), effect);
-    if (f.operation == u"authorization"_s)
-        return paymentResolution(f, Text::tr("Mark as not authorized"), Text::tr("not authorized", "an outcome"),
-                                 effect);
-    return paymentResolution(f, Text::tr("Mark as not charged"), Text::tr("not charged", "an outcome"), effect);
+    return resolution(f, notChargedOutcome(f.operation), notChargedEffect(f));
 }
 
-ActionText bulkResolution(const ActionFacts& f, const QString& name, const QString& outcome)
+// One name fits every operation that a bulk request can have. %1 is their number.
+ActionText bulkResolution(const ActionFacts& f, const OutcomeText& outcome, const QString& effect)
 {
     return {
-        .name = name,
-        .effect = Text::tr("Mark %1 as %2 by %3, %4 in total.", "a number of payments, an outcome, providers, totals")
-                      .arg(f.object, outcome, f.provider, f.money),
-        .summary = Text::tr("marking %1 as %2", "a number of payments, an outcome").arg(f.object, outcome),
-        .formTitle = name,
+        .name = outcome.name,
+        .effect = effect.arg(f.object, f.provider, f.money),
+        .summary = outcome.summary.arg(f.object),
+        .approveButton = outcome.approveButton.arg(f.object),
+        .formTitle = outcome.name,
         .formSubtitle = Text::tr("One request and one piece of evidence for all. Each operation gets the outcome that "
                                  "fits it. Limits apply to the total."),
-        .formButton = f.object.isEmpty()
-                          ? Text::tr("Request approval")
-                          : Text::tr("Request to mark %1 as %2", "an amount, an outcome").arg(f.object, outcome)};
+        .formButton = f.object.isEmpty() ? Text::tr("Request approval") : outcome.formButton.arg(f.object)};
 }
 
 ActionText resolveManyCharged(const ActionFacts& f)
 {
-    if (f.operation == u"mixed"_s)
-        return bulkResolution(f, Text::tr("Mark many as executed"), Text::tr("executed", "an outcome"));
-    return bulkResolution(f, Text::tr("Mark many as charged"), Text::tr("charged", "an outcome"));
+    return bulkResolution(f,
+                          {Text::tr("Mark many as executed"), Text::tr("marking %1 as executed"),
+                           Text::tr("Request to mark %1 as executed"), Text::tr("Approve marking %1 as executed")},
+                          Text::tr("Mark %1 as executed by %2, %3 in total."));
 }
 
 ActionText resolveManyNotCharged(const ActionFacts& f)
 {
-    if (f.operation == u"mixed"_s)
-        return bulkResolution(f, Text::tr("Mark many as not executed"), Text::tr("not executed", "an outcome"));
-    return bulkResolution(f, Text::tr("Mark many as not charged"), Text::tr("not charged", "an outcome"));
+    return bulkResolution(f,
+                          {Text::tr("Mark many as not executed"), Text::tr("marking %1 as not executed"),
+                           Text::tr("Request to mark %1 as not executed"),
+                           Text::tr("Approve marking %1 as not executed")},
+                          Text::tr("Mark %1 as not executed by %2, %3 in total."));
 }
 
 ActionText reversePayment(const ActionFacts& f)
 {
     return {.name = Text::tr("Refund"),
-            .effect = Text::tr("Refund %1 of invoice %2 through %3, for %4, from account %5 to account %6.")
-                          .arg(f.money, f.invoice, f.provider, f.merchant, f.collection, f.payer),
+            .effect = f.customer.isEmpty() ? Text::tr("Refund %1 of invoice %2 from %4 to its customer, through %3.")
+                                                 .arg(f.money, f.invoice, f.provider, f.merchant)
+                                           : Text::tr("Refund %1 of invoice %2 from %4 to customer %5, through %3.")
+                                                 .arg(f.money, f.invoice, f.provider, f.merchant, f.customer),
             .summary = Text::tr("refund of %1, %2", "an amount, an invoice").arg(f.money, f.object),
+            .approveButton = Text::tr("Approve refund of %1, %2").arg(f.money, f.object),
             .caseButton = Text::tr("Request refund…"),
             .formTitle = Text::tr("Request refund"),
-            .formButton = Text::tr("Request refund of %1").arg(f.money)};
+            .formButton = requestButton(Text::tr("Request refund of %1"), f)};
 }
 
 ActionText capturePayment(const ActionFacts& f)
@@ -161,8 +199,9 @@ ActionText capturePayment(const ActionFacts& f)
         .effect = Text::tr("Capture %1 of invoice %2 through %3, for %4. Any rest of the authorization is released.")
                       .arg(f.money, f.invoice, f.provider, f.merchant),
         .summary = Text::tr("capture of %1, %2", "an amount, an invoice").arg(f.money, f.object),
+        .approveButton = Text::tr("Approve capture of %1, %2").arg(f.money, f.object),
         .formTitle = Text::tr("Request capture"),
-        .formButton = Text::tr("Request capture of %1").arg(f.money)};
+        .formButton = requestButton(Text::tr("Request capture of %1"), f)};
 }
 
 ActionText cancelPayment(const ActionFacts& f)
@@ -171,61 +210,65 @@ ActionText cancelPayment(const ActionFacts& f)
             .effect = Text::tr("Cancel the %1 payment of invoice %2 at %3, for %4. The customer is not charged.")
                           .arg(f.money, f.invoice, f.provider, f.merchant),
             .summary = Text::tr("cancellation of %1, %2", "an amount, an invoice").arg(f.money, f.object),
+            .approveButton = Text::tr("Approve cancellation of %1, %2").arg(f.money, f.object),
             .formTitle = Text::tr("Request cancellation"),
-            .formButton = Text::tr("Request cancellation of %1").arg(f.money)};
+            .formButton = requestButton(Text::tr("Request cancellation of %1"), f)};
 }
 
-ActionText refundResolution(const ActionFacts& f, const QString& name, const QString& effect)
+ActionText refundResolution(const ActionFacts& f, const OutcomeText& outcome, const QString& effect)
 {
-    return {.name = name,
-            .effect = effect.arg(f.money, f.invoice, f.provider),
-            .caseButton = name + u'…',
-            .formTitle = name,
-            .formSubtitle = Text::tr("Refund %1 of invoice %2, sent to %3.").arg(f.objectId, f.invoice, f.provider),
-            .formButton = Text::tr("Request approval")};
+    ActionText text = resolution(f, outcome, effect.arg(f.money, f.invoice, f.provider));
+    text.formSubtitle = Text::tr("The refund of invoice %1 was sent to %2.").arg(f.invoice, f.provider);
+    return text;
 }
 
 ActionText resolveRefunded(const ActionFacts& f)
 {
-    return refundResolution(f, Text::tr("Mark as refunded"),
+    return refundResolution(f,
+                            {Text::tr("Mark as refunded"), Text::tr("marking %1 as refunded, %2"),
+                             Text::tr("Request to mark %1 as refunded"), Text::tr("Approve marking %1 as refunded")},
                             Text::tr("Mark the %1 refund of invoice %2 as refunded by %3, and post it."));
 }
 
 ActionText resolveNotRefunded(const ActionFacts& f)
 {
     return refundResolution(
-        f, Text::tr("Mark as not refunded"),
+        f,
+        {Text::tr("Mark as not refunded"), Text::tr("marking %1 as not refunded, %2"),
+         Text::tr("Request to mark %1 as not refunded"), Text::tr("Approve marking %1 as not refunded")},
         Text::tr("Mark the %1 refund of invoice %2 as not refunded by %3. The amount can be refunded again."));
 }
 
 ActionText sendWithdrawal(const ActionFacts& f)
 {
     return {.name = Text::tr("Withdrawal"),
-            .effect = Text::tr("Pay out %1 from account %2 through %3, for %4 (reference %5).")
-                          .arg(f.money, f.payer, f.provider, f.merchant, f.invoice),
-            .summary = Text::tr("withdrawal of %1, %2", "an amount, a reference").arg(f.money, f.invoice)};
+            .effect
+            = Text::tr("Pay out %1 for %2 through %3 (reference %4).").arg(f.money, f.merchant, f.provider, f.invoice),
+            .summary = Text::tr("withdrawal of %1, %2", "an amount, a reference").arg(f.money, f.invoice),
+            .approveButton = Text::tr("Approve withdrawal of %1, %2").arg(f.money, f.invoice)};
 }
 
-ActionText withdrawalResolution(const ActionFacts& f, const QString& name, const QString& effect)
+ActionText withdrawalResolution(const ActionFacts& f, const OutcomeText& outcome, const QString& effect)
 {
-    return {.name = name,
-            .effect = effect.arg(f.money, f.invoice, f.provider),
-            .caseButton = name + u'…',
-            .formTitle = name,
-            .formSubtitle = Text::tr("Withdrawal %1, sent to %2.").arg(f.invoice, f.provider),
-            .formButton = Text::tr("Request approval")};
+    ActionText text = resolution(f, outcome, effect.arg(f.money, f.invoice, f.provider));
+    text.formSubtitle = Text::tr("Withdrawal %1, sent to %2.").arg(f.invoice, f.provider);
+    return text;
 }
 
 ActionText resolvePaid(const ActionFacts& f)
 {
-    return withdrawalResolution(f, Text::tr("Mark as paid"),
+    return withdrawalResolution(f,
+                                {Text::tr("Mark as paid"), Text::tr("marking %1 as paid, %2"),
+                                 Text::tr("Request to mark %1 as paid"), Text::tr("Approve marking %1 as paid")},
                                 Text::tr("Mark the %1 withdrawal %2 as paid by %3, and post it."));
 }
 
 ActionText resolveNotPaid(const ActionFacts& f)
 {
     return withdrawalResolution(
-        f, Text::tr("Mark as not paid"),
+        f,
+        {Text::tr("Mark as not paid"), Text::tr("marking %1 as not paid, %2"),
+         Text::tr("Request to mark %1 as not paid"), Text::tr("Approve marking %1 as not paid")},
         Text::tr("Mark the %1 withdrawal %2 as not paid by %3. The amount is released and can be withdrawn again."));
 }
 
@@ -235,6 +278,8 @@ ActionText bookDifference(const ActionFacts& f)
         .name = Text::tr("Post the difference"),
         .effect = Text::tr("Post %1 for case %2, so that the ledger matches the provider. The provider is not called.")
                       .arg(f.money, f.objectId),
+        .summary = Text::tr("the posting of a %1 difference, %2").arg(f.money, f.object),
+        .approveButton = Text::tr("Approve posting of %1").arg(f.money),
         .caseButton = Text::tr("Post the difference…"),
         .formTitle = Text::tr("Post the difference"),
         .formSubtitle
@@ -247,6 +292,8 @@ ActionText moveSuspense(const ActionFacts& f)
     return {
         .name = Text::tr("Move from suspense"),
         .effect = Text::tr("Move %1 of case %2 out of suspense, as the entries below show.").arg(f.money, f.objectId),
+        .summary = Text::tr("the move of %1 from suspense, %2").arg(f.money, f.object),
+        .approveButton = Text::tr("Approve move of %1").arg(f.money),
         .caseButton = Text::tr("Move from suspense…"),
         .formTitle = Text::tr("Move from suspense"),
         .formSubtitle = Text::tr("This case has %1 in suspense. Move all or part of it to its owner.").arg(f.money),
@@ -258,6 +305,8 @@ ActionText recordDispute(const ActionFacts& f)
     return {.name = Text::tr("Record dispute"),
             .effect = Text::tr("Record what %1 reported about a dispute of %2 on invoice %3.")
                           .arg(f.provider, f.money, f.invoice),
+            .summary = Text::tr("the entry of a %1 dispute, %2").arg(f.money, f.object),
+            .approveButton = Text::tr("Approve dispute entry of %1").arg(f.money),
             .formTitle = Text::tr("Record dispute"),
             .formButton = Text::tr("Request approval")};
 }
@@ -274,17 +323,24 @@ ActionText writeOff(const ActionFacts& f)
     else if (f.caseKind == u"debt"_s)
         meaning = Text::tr("The debt of %1 from %2 will not be collected.");
     return {.name = Text::tr("Write-off"),
+            .effect = (undoes ? Text::tr("Reverse the write-off of %1, and close case %2.")
+                              : Text::tr("Write off %1, and close case %2."))
+                          .arg(f.money, f.objectId),
+            .summary = Text::tr("the write-off of %1, %2").arg(f.money, f.object),
+            .approveButton = Text::tr("Approve write-off of %1").arg(f.money),
             .caseButton = undoes ? Text::tr("Reverse write-off…") : Text::tr("Write off…"),
             .formTitle = Text::tr("Request a write-off"),
             .formSubtitle = meaning.arg(f.money, f.provider),
-            .formButton = Text::tr("Request write-off of %1").arg(f.money)};
+            .formButton = requestButton(Text::tr("Request write-off of %1"), f)};
 }
 
 ActionText undoArrival(const ActionFacts& f)
 {
     return {
         .name = Text::tr("Unmatch"),
-        .effect = Text::tr("Unmatch the %1 bank deposit from this payout. The payout is expected again.").arg(f.money),
+        .effect = Text::tr("Unmatch the %1 bank deposit from %2. The payout is expected again.").arg(f.money, f.object),
+        .summary = Text::tr("the unmatching of %1, %2").arg(f.money, f.object),
+        .approveButton = Text::tr("Approve unmatching of %1").arg(f.money),
         .caseButton = Text::tr("Unmatch…"),
         .formTitle = Text::tr("Request to unmatch"),
         .formSubtitle = Text::tr(
@@ -307,6 +363,8 @@ ActionText closeCase(const ActionFacts& f)
 {
     return {.name = Text::tr("Close case"),
             .effect = Text::tr("Close case %1 with the reason given. No entries are posted.").arg(f.objectId),
+            .summary = Text::tr("the closing of case %1").arg(f.objectId),
+            .approveButton = Text::tr("Approve closing case %1").arg(f.objectId),
             .caseButton = Text::tr("Close case…"),
             .formTitle = Text::tr("Request to close a case"),
             .formSubtitle = Text::tr("No entries are posted. Describe your findings: the approver relies on them."),
@@ -318,6 +376,7 @@ ActionText applySettlement(const ActionFacts& f)
     return {.name = Text::tr("Apply settlement file"),
             .effect = Text::tr("Apply settlement file %1 and resolve the payments below.").arg(f.object),
             .summary = Text::tr("applying %1", "a file").arg(f.object),
+            .approveButton = Text::tr("Approve applying the file"),
             .formTitle = Text::tr("Request to apply a file"),
             .formSubtitle
             = Text::tr("%1 from %2. Its results apply after another operator approves.").arg(f.object, f.provider),
@@ -329,6 +388,7 @@ ActionText voidSettlement(const ActionFacts& f)
     return {.name = Text::tr("Void settlement file"),
             .effect = Text::tr("Void settlement file %1, and reverse its postings and matches.").arg(f.object),
             .summary = Text::tr("voiding %1", "a file").arg(f.object),
+            .approveButton = Text::tr("Approve voiding the file"),
             .formTitle = Text::tr("Request to void a file"),
             .formSubtitle
             = Text::tr("%1 from %2. Its postings and matches are reversed. You can then import the corrected file.")
@@ -342,6 +402,7 @@ ActionText closeDay(const ActionFacts& f)
         .name = Text::tr("Day close"),
         .effect = Text::tr("Close the ledger through %1. A closed day cannot be changed or reopened.").arg(f.object),
         .summary = Text::tr("the close of %1", "a day").arg(f.object),
+        .approveButton = Text::tr("Approve the close of %1").arg(f.object),
         .formTitle = Text::tr("Request to close %1", "a day").arg(f.object),
         .formSubtitle = Text::tr("A closed day cannot be changed or reopened. Later corrections fall in the open day."),
         .formButton = Text::tr("Request approval")};
@@ -351,6 +412,8 @@ ActionText journalEntry(const ActionFacts& f)
 {
     return {.name = Text::tr("Journal entry"),
             .effect = Text::tr("Post %1 as voucher %2, with the entries below.").arg(f.money, f.objectId),
+            .summary = Text::tr("the journal entry of %1, %2").arg(f.money, f.object),
+            .approveButton = Text::tr("Approve journal entry of %1").arg(f.money),
             .formTitle = Text::tr("Request a journal entry"),
             .formSubtitle = Text::tr(
                 "Debits and credits must be equal. A balance at a provider is a debit of its clearing account."),
@@ -362,13 +425,14 @@ ActionText changeLimit(const ActionFacts& f)
     const bool isThreshold = !metricOfLimit(f.objectId).isEmpty();
     return {.name = Text::tr("Limit change"),
             .effect = isThreshold ? Text::tr("Change the threshold of the alarm “%1”.").arg(f.object)
-                                  : Text::tr("Change the limit “%1”.").arg(f.object)};
+                                  : Text::tr("Change the limit “%1”.").arg(f.object),
+            .summary = Text::tr("the change of “%1”").arg(f.object)};
 }
 
 ActionText setupChange(const QString& name, const ActionFacts& f)
 {
-    const QString text = f.change.isEmpty() ? QString() : f.change + u": "_s + f.object;
-    return {.name = name, .effect = text, .summary = text.isEmpty() ? text : u'“' + text + u'”'};
+    const QString text = (f.change.isEmpty() ? name : f.change) + u": "_s + f.object;
+    return {.name = name, .effect = text, .summary = u'“' + text + u'”'};
 }
 
 ActionText changeOperator(const ActionFacts& f)
@@ -404,8 +468,10 @@ ActionText changeAccount(const ActionFacts& f)
 ActionText fundAccount(const ActionFacts& f)
 {
     return {.name = Text::tr("Funding"),
-            .effect = Text::tr("Add %1 to account %2.").arg(f.money, f.objectId),
-            .summary = Text::tr("adding %1 to account %2").arg(f.money, f.objectId)};
+            .effect = f.customer.isEmpty() ? Text::tr("Add %1 to account %2.").arg(f.money, f.objectId)
+                                           : Text::tr("Add %1 to the account of %2.").arg(f.money, f.customer),
+            .summary = Text::tr("adding %1 to account %2").arg(f.money, f.objectId),
+            .approveButton = Text::tr("Approve funding of %1").arg(f.money)};
 }
 
 } // namespace

@@ -25,18 +25,19 @@ enum class ActionObject : std::uint8_t {
 // What an action's texts may mention. A caller fills in what it has.
 struct ActionFacts {
     QString money = {}, invoice = {}; // invoice: or a withdrawal's reference
-    QString merchant = {}, provider = {}, payer = {}, collection = {};
+    QString merchant = {}, provider = {}, customer = {};
     QString objectId = {}, object = {}; // the object in words: "invoice 45733"
     QString caseKind = {};
     QString change = {}; // of the setup, in words
     QString becomes = {}; // Authorized or Canceled, if a resolution leads there
-    QString operation = {}; // that a resolution ends, such as capture; `mixed` for a bulk request of several kinds
+    QString operation = {}; // that a resolution ends, such as capture
 };
 
 struct ActionText {
     QString name;
-    QString effect = {}; // one sentence for the approver; if empty, name and amount
-    QString summary = {}; // within a sentence; if empty, name, amount and object
+    QString effect = {}; // one sentence for the approver
+    QString summary = {}; // a noun phrase, for use after a colon or as the object of a sentence
+    QString approveButton = {}; // if empty, “Approve”
     QString caseButton = {}; // empty if no case offers it
     QString formTitle = {}, formSubtitle = {}, formButton = {};
 };

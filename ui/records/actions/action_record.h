@@ -33,6 +33,7 @@ struct RequestHead {
     std::int64_t requestedUs = 0, expiresUs = 0, endedUs = 0;
     int decidersNeeded = 1, decidersSoFar = 0;
     QString invoice, merchant, provider; // of a payment
+    QString customer; // of a payment, or the holder of a funded account; only a whole record has it
     std::int64_t accountId = 0, collectionAccountId = 0;
     std::int64_t paymentMinor = 0;
     QJsonObject about; // of a setup change: {"change": "rotate_key", "name": "shop"}

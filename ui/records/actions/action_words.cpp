@@ -60,16 +60,18 @@ QString invoiceOr(const RequestHead& head)
         return Words::tr("withdrawal %1").arg(head.about[u"reference"_s].toString(head.objectId));
     if (object == ActionObject::File)
         return head.about.isEmpty() ? Words::tr("settlement file %1").arg(head.objectId) : fileText(head.about);
+    if (QStringList payouts = head.about[u"payouts"_s].toVariant().toStringList(); !payouts.isEmpty()) {
+        const int count = static_cast<int>(payouts.size());
+        payouts.removeAll(QString());
+        return count == 1 && !payouts.isEmpty() ? Words::tr("payout %1").arg(payouts.front())
+                                                : Words::tr("%n payouts", nullptr, count);
+    }
     if (isAboutCase(head))
         return Words::tr("case %1").arg(head.objectId);
     if (object == ActionObject::Voucher)
         return Words::tr("voucher %1").arg(head.objectId);
     if (object == ActionObject::Day)
         return dayText(head.objectId);
-    if (object == ActionObject::Arrival)
-        return Words::tr("match …%1", "the end of an id").arg(head.objectId.right(8));
-    if (object == ActionObject::Case)
-        return Words::tr("suggested match %1").arg(head.objectId.section(u'-', 1));
     if (const QString metric = metricOfLimit(head.objectId); object == ActionObject::Limit && !metric.isEmpty())
         return metricTitle(metric);
     if (object == ActionObject::Limit)
@@ -100,16 +102,15 @@ ActionFacts factsOf(const RequestHead& head)
     if (isBulk(head.kind))
         return {.money = bulkTotalsText(head.about),
                 .provider = head.about[u"providers"_s].toVariant().toStringList().join(u", "_s),
-                .object = invoiceOr(head),
-                .operation = head.about[u"isMixed"_s].toBool() ? u"mixed"_s : QString()};
+                .object = invoiceOr(head)};
     return {.money = head.amount ? moneyOf(*head.amount) : QString(),
             .invoice = head.about[u"reference"_s].toString(head.invoice),
             .merchant = head.merchant,
             .provider = head.provider,
-            .payer = QString::number(head.accountId),
-            .collection = QString::number(head.collectionAccountId),
+            .customer = head.customer,
             .objectId = head.objectId,
             .object = invoiceOr(head),
+            .caseKind = head.about[u"caseKind"_s].toString(),
             .change = setupChangeTitle(head.kind, head.about[u"change"_s].toString()),
             .becomes = head.about[u"becomes"_s].toString(),
             .operation = head.about[u"operation"_s].toString()};
@@ -140,7 +141,7 @@ bool isAboutCase(const RequestHead& head)
 
 QString kindWord(const QString& kind)
 {
-    const QString name = actionKind(kind).text({.operation = isBulk(kind) ? u"mixed"_s : QString()}).name;
+    const QString name = actionKind(kind).text({}).name;
     return name.isEmpty() ? kind : name;
 }
 
@@ -162,6 +163,17 @@ QString decisionWords(const QString& decision, const RequestHead& head)
     if (decision == u"send_back"_s)
         return Words::tr("send back %1").arg(object);
     return Words::tr("withdraw %1").arg(object);
+}
+
+QString approveText(const RequestHead& head)
+{
+    const QString text = actionKind(head.kind).text(factsOf(head)).approveButton;
+    return text.isEmpty() ? Words::tr("Approve") : text;
+}
+
+QString submittedText()
+{
+    return Words::tr("Request submitted. Another operator must approve it.");
 }
 
 QString effectSentence(const RequestHead& head)
@@ -339,6 +351,8 @@ QString reasonWord(const QString& code)
         return Words::tr("Missing from the provider's complete statement");
     if (code == u"never_arrived"_s)
         return Words::tr("Request never reached the provider");
+    if (code == u"suggested"_s)
+        return Words::tr("Confirms Tekil's suggestion");
     if (code == u"proved"_s)
         return Words::tr("File validated and reviewed");
     if (code == u"investigated"_s)
@@ -558,10 +572,15 @@ QVector<Mark> marksOf(const RequestRecord& record)
     if (const int conflicts = head.about[u"conflicts"_s].toInt(); conflicts > 0)
         marks << Mark{true, Words::tr("Contrary evidence: %1").arg(formatter().count(conflicts))};
     for (const QJsonValue balance : record.now[u"balances"_s].toArray())
-        if (const qint64 owed = balance[u"owedMinor"_s].toInteger(); owed > 0)
-            marks << Mark{true, Words::tr("Account %1 owes %2")
-                                    .arg(QString::number(balance[u"accountId"_s].toInteger()),
-                                         moneyIn({{u"amountMinor"_s, owed}, {u"currency"_s, balance[u"currency"_s]}}))};
+        if (const qint64 owed = balance[u"owedMinor"_s].toInteger(); owed > 0) {
+            const QString name = balance[u"accountName"_s].toString();
+            const QString money = moneyIn({{u"amountMinor"_s, owed}, {u"currency"_s, balance[u"currency"_s]}});
+            marks << Mark{
+                true,
+                name.isEmpty()
+                    ? Words::tr("Account %1 owes %2").arg(QString::number(balance[u"accountId"_s].toInteger()), money)
+                    : Words::tr("%1 owes %2").arg(name, money)};
+        }
     if (head.amount && record.paymentStatus) {
         const auto money = [&head](std::int64_t minor) {
             return moneyOf({minor, head.amount->exponent, head.amount->currency});

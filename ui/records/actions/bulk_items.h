@@ -9,7 +9,7 @@
 namespace tekil::ui::actions {
 
 struct BulkItems {
-    QVector<SnapshotRecord> records; // contrary evidence first, then what is skipped or left out
+    QVector<SnapshotRecord> records; // contrary evidence first, then what is resolved, then the rest
     int waiting = 0, applied = 0, skipped = 0, changed = 0, leftOut = 0;
     int conflicts = 0; // among the payments that are or will be resolved
     int contradicted = 0; // among the others

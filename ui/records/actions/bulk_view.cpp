@@ -68,7 +68,7 @@ void BulkView::follow(const RequestHead& head)
     const bool isRunning = head.state == RequestState::Executing || !m_error.isEmpty();
     const bool isDue = m_request == 0 && m_sinceRead.isValid()
                        && (isRunning ? m_sinceRead.hasExpired(kRunningMs)
-                                     : head.state == RequestState::Pending && m_sinceRead.hasExpired(kPendingMs));
+                                     : waitsForDecision(head.state) && m_sinceRead.hasExpired(kPendingMs));
     if (!m_session->state().reads() || (isSame && !isDue))
         return;
     if (head.id != m_head.id) {
@@ -130,7 +130,7 @@ void BulkView::showItems()
     else if (all > 0 && items.contradicted == 0)
         lines << tr("No contrary evidence.");
     if (items.changed > 0)
-        lines << tr("Changed since the request, and will be skipped: %1.").arg(formatter().count(items.changed));
+        lines << tr("Changed since the request, and no longer included: %1.").arg(formatter().count(items.changed));
     if (items.leftOut > 0)
         lines << tr("Left out: %1.").arg(formatter().count(items.leftOut));
     if (items.contradicted > 0)

@@ -6,12 +6,15 @@
 #include <QBoxLayout>
 #include <QJsonDocument>
 
+#include <utility>
+
 namespace tekil::ui::actions {
 
 using namespace Qt::Literals::StringLiterals;
 
 EffectSummary::EffectSummary(Session* session)
-    : m_session(session), m_title(new Label({}, Face::Body, QFont::Bold)), m_list(new FactsList)
+    : m_session(session), m_dryRun(new DryRun(session, this)), m_title(new Label({}, Face::Body, QFont::Bold)),
+      m_list(new FactsList)
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -34,16 +37,21 @@ void EffectSummary::preview(const QString& kind, const QString& objectId, const 
         QJsonObject answer;
         if (!got.failed() && !got.rows.front().isEmpty())
             answer = QJsonDocument::fromJson(got.rows.front().front().text(0).toUtf8()).object();
-        if (answer == m_preview)
-            return;
-        m_preview = answer;
-        showLines();
+        const QString hash = answer.value(u"effectHash"_s).toString();
+        m_dryRun->run(changesQuery(m_wanted), hash, [this, answer, hash] { take(m_dryRun->addTo(answer, hash)); });
     });
+}
+
+void EffectSummary::take(const QJsonObject& preview)
+{
+    if (std::exchange(m_preview, preview) != preview)
+        showLines();
 }
 
 void EffectSummary::clear()
 {
     m_session->cancel(m_request);
+    m_dryRun->cancel();
     m_wanted = {};
     m_preview = {};
     showLines();

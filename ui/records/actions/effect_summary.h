@@ -1,6 +1,7 @@
 // What an action would change, as a few labeled lines for a side panel. It reads the same preview as the approval.
 #pragma once
 
+#include "ui/records/actions/dry_run.h"
 #include "ui/records/actions/request_store.h"
 #include "ui/toolkit/widgets/inputs/controls.h"
 #include "ui/toolkit/widgets/panels/facts_list.h"
@@ -19,9 +20,11 @@ public:
     const QVector<Fact>& lines() const { return m_lines; }
 
 private:
+    void take(const QJsonObject& preview);
     void showLines();
 
     Session* m_session;
+    DryRun* m_dryRun;
     Wanted m_wanted;
     quint64 m_request = 0;
     QJsonObject m_preview;

@@ -6,6 +6,7 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/day_words.h"
 #include "ui/records/actions/provider_evidence.h"
+#include "ui/records/actions/record_changes.h"
 #include "ui/records/actions/setup_text.h"
 #include "ui/records/days/account_names.h"
 #include "ui/records/operation/operation.h"
@@ -29,6 +30,7 @@ struct Words {
 };
 
 constexpr qsizetype kMostEnds = 1'000; // payments of one file that are shown each
+constexpr qsizetype kMostLedgerLines = 4; // in the summary
 
 struct Account {
     QString name;
@@ -55,6 +57,7 @@ public:
     EffectView view()
     {
         readEntries();
+        const RecordChanges records = recordChangesOf(m_effect, m_currency);
         const QJsonObject call = m_effect.value(u"providerCall"_s).toObject();
         m_inTwoSteps = !call.isEmpty();
         const QString provider = call.value(u"provider"_s).toString(m_head.provider);
@@ -90,13 +93,18 @@ public:
         else if (m_head.kind.startsWith(u"change_"_s))
             m_view.changes = setupRows(m_effect);
         else
-            plainRows();
-        summarize();
+            plainRows(records.hasCases);
+        merge(records.rows);
+        summarize(records.notices);
+        const qsizetype firstAccountRow = m_view.changes.size();
         accountRows();
+        m_view.details << m_view.changes.mid(firstAccountRow);
         const QJsonArray warnings = m_effect.value(u"warnings"_s).toArray();
         for (const QJsonValue warning : warnings)
             m_view.warnings << warningWords(warning.toString());
         m_view.warnings << setupNotes(m_effect) << dayCloseNotes(m_effect);
+        if (!records.problem.isEmpty())
+            m_view.warnings << records.problem;
         return m_view;
     }
 
@@ -115,9 +123,16 @@ private:
 
     void readEntries()
     {
-        const QJsonArray entries = m_effect.value(u"entries"_s).toArray();
+        QJsonArray entries = m_effect.value(u"entries"_s).toArray();
+        for (const QJsonValue change : m_effect.value(u"changes"_s).toArray()) // what the dry run posted besides
+            if (change[u"object"] == u"entry"_s)
+                entries << QJsonObject{{u"accountId"_s, change[u"id"].toString().toLongLong()},
+                                       {u"accountName"_s, change[u"name"].toString()},
+                                       {u"purpose"_s, change[u"field"]},
+                                       {u"amountMinor"_s, change[u"after"].toString().toLongLong()},
+                                       {u"currency"_s, change[u"currency"]}};
         std::map<QString, std::pair<std::int64_t, std::int64_t>> sums; // debit and credit by currency
-        for (const QJsonValue one : entries) {
+        for (const QJsonValue one : std::as_const(entries)) {
             const QJsonObject entry = one.toObject();
             const std::int64_t id = int64Of(entry.value(u"accountId"_s)),
                                minor = int64Of(entry.value(u"amountMinor"_s));
@@ -144,16 +159,50 @@ private:
             m_accounts[int64Of(held.value(u"accountId"_s))].reservedMinor = int64Of(held.value(u"amountMinor"_s));
     }
 
-    void summarize()
+    // A row that the effect has already takes its values from the dry run, and keeps its step on approval.
+    void merge(const QVector<ChangeRow>& rows)
+    {
+        qsizetype place = 0; // of the other rows
+        QVector<ChangeRow> added;
+        for (ChangeRow row : rows) {
+            const auto same = std::ranges::find(m_view.changes, row.label, &ChangeRow::label);
+            if (same != m_view.changes.end() && !same->indented && !same->cells.isEmpty()) {
+                if (m_inTwoSteps && same->cells.at(1) == same->cells.first())
+                    same->cells[1] = row.cells.first();
+                same->cells.first() = row.cells.first();
+                same->cells.last() = row.cells.last();
+                place = std::max(place, same - m_view.changes.begin() + 1);
+                continue;
+            }
+            if (m_inTwoSteps)
+                row.cells.insert(1, QString());
+            added << row;
+        }
+        for (const ChangeRow& row : std::as_const(added))
+            m_view.changes.insert(place++, row);
+    }
+
+    void summarize(const QVector<Fact>& notices)
     {
         for (const ChangeRow& row : std::as_const(m_view.changes)) {
-            if (row.indented || row.cells.isEmpty() || row.cells.first() == row.cells.last())
-                continue;
-            const QString &before = row.cells.first(), &after = row.cells.last();
-            m_view.summary << Fact{row.label, before == u"–"_s ? after : before + u" → "_s + after};
+            if (row.indented || row.cells.isEmpty())
+                m_view.details << row;
+            else if (const QString& before = row.cells.first(), &after = row.cells.last(); before != after)
+                m_view.summary << Fact{row.label, before == u"–"_s ? after : before + u" → "_s + after};
         }
+        summarizeEntries();
+        m_view.summary << notices;
+        for (const Fact& notice : notices)
+            m_view.changes << ChangeRow{notice.label + u": "_s + notice.value, {}, true};
+    }
+
+    void summarizeEntries()
+    {
         const QVector<PostingLine>& lines = m_view.postings;
-        for (qsizetype next = 0; next < lines.size();) {
+        for (qsizetype next = 0, shown = 0; next < lines.size(); ++shown) {
+            if (shown == kMostLedgerLines && next + 1 < lines.size())
+                return m_view.summary.append(
+                    {{}, Words::tr("and %n more", nullptr, static_cast<int>(lines.size() - next))});
             const QString label = next == 0 ? Words::tr("Ledger") : QString();
             const PostingLine& line = lines.at(next++);
             if (!line.debit.isEmpty() && line.debit == lines.value(next).credit)
@@ -339,9 +388,10 @@ private:
                              : status == u"lost"_s                               ? Words::tr("lost")
                              : dispute.value(u"isAnswered"_s).toBool()           ? Words::tr("evidence submitted")
                                                                                  : Words::tr("open");
-        m_view.changes << ChangeRow{
-            Words::tr("Dispute %1", "the provider's reference").arg(dispute.value(u"reference"_s).toString()).trimmed(),
-            {dispute.value(u"isNew"_s).toBool() ? u"–"_s : Words::tr("recorded"), word}};
+        m_view.changes << ChangeRow{Words::tr("Dispute"),
+                                    {dispute.value(u"isNew"_s).toBool() ? u"–"_s : Words::tr("recorded"), word}};
+        if (const QString reference = dispute.value(u"reference"_s).toString(); !reference.isEmpty())
+            m_view.changes << ChangeRow{Words::tr("Provider's reference"), {u"–"_s, reference}};
         if (const QDateTime due = QDateTime::fromString(dispute.value(u"evidenceDueAt"_s).toString(), Qt::ISODate);
             due.isValid())
             m_view.changes << ChangeRow{Words::tr("Evidence due"),
@@ -370,12 +420,13 @@ private:
         return providerHoldsMore ? Words::tr("Excess at the provider") : Words::tr("Shortfall at the provider");
     }
 
-    static QString endSubject(const QJsonObject& end)
+    QString endSubject(const QJsonObject& end) const
     {
-        const auto id = [&end](const QString& member) { return end.value(member).toString().right(8); };
-        return end.contains(u"withdrawalId"_s) ? Words::tr("withdrawal …%1").arg(id(u"withdrawalId"_s))
-               : !id(u"refundId"_s).isEmpty()  ? Words::tr("refund …%1").arg(id(u"refundId"_s))
-                                               : Words::tr("payment …%1").arg(id(u"operationId"_s));
+        const QString id = end.value(u"operationId"_s).toString(end.value(u"withdrawalId"_s).toString());
+        const QString kind = end.contains(u"withdrawalId"_s) ? u"withdrawal"_s
+                             : end.contains(u"refundId"_s)   ? u"refund"_s
+                                                             : u"payment"_s;
+        return operationTitle(kind, m_effect[u"names"_s][id].toString());
     }
 
     static QString verdictWord(const QString& verdict)
@@ -411,7 +462,8 @@ private:
     }
 
     // Acts that move no money: what was said before and is said after, member by member.
-    void plainRows()
+    // `namesCases`: a dry run lists the cases by their numbers.
+    void plainRows(bool namesCases)
     {
         const QJsonObject before = m_effect.value(u"before"_s).toObject(),
                           after = m_effect.value(u"after"_s).toObject();
@@ -419,15 +471,25 @@ private:
         const bool staysDue = m_head.kind == u"book_difference"_s
                               && (caseKind == u"duplicate_charge"_s || caseKind == u"late_capture"_s);
         for (auto one = after.begin(); one != after.end(); ++one)
-            m_view.changes << ChangeRow{plainWord(one.key()),
-                                        {plainWord(before.value(one.key()).toVariant().toString()),
-                                         plainWord(staysDue ? u"refund_due"_s : one.value().toVariant().toString())}};
+            if (!namesCases || one.key() != u"case")
+                m_view.changes << ChangeRow{
+                    one.key() == u"payouts" ? payoutLabel() : plainWord(one.key()),
+                    {plainWord(before.value(one.key()).toVariant().toString()),
+                     plainWord(staysDue ? u"refund_due"_s : one.value().toVariant().toString())}};
         bookingRows();
         if (m_head.kind == u"return_charge"_s)
             chargeRows();
         if (const std::int64_t difference = int64Of(m_effect.value(u"differenceMinor"_s)); difference != 0)
             m_view.changes << ChangeRow{difference < 0 ? Words::tr("Underpaid") : Words::tr("Overpaid"),
                                         {u"–"_s, money(difference < 0 ? -difference : difference)}};
+    }
+
+    QString payoutLabel() const
+    {
+        QStringList words{Words::tr("Payout")};
+        for (const QJsonValue payout : m_effect.value(u"payouts"_s).toArray())
+            words << payout[u"reference"].toString();
+        return words.join(u' ').simplified();
     }
 
     // The charges that no payment here is, each by the reference under which the provider can find it.
@@ -448,7 +510,6 @@ private:
                : told == u"open"_s       ? Words::tr("open")
                : told == u"resolved"_s   ? Words::tr("resolved")
                : told == u"refund_due"_s ? Words::tr("refund due")
-               : told == u"payouts"_s    ? Words::tr("Payout")
                : told == u"expected"_s   ? Words::tr("expected")
                : told == u"arrived"_s    ? Words::tr("received")
                : told == u"charge"_s     ? Words::tr("Charge")
@@ -469,7 +530,8 @@ private:
                                reserved = int64Of(balance.value(u"reservedMinor"_s));
             const Account account = m_accounts[id];
             const QString name = account.name.isEmpty() ? balance.value(u"accountName"_s).toString() : account.name;
-            m_view.changes << ChangeRow{QString::number(id) + u' ' + name, {}, true};
+            m_view.changes << ChangeRow{
+                name.isEmpty() || name == u"–" ? Words::tr("Account %1").arg(id) : name, {}, true};
             // Each step as posted and reserved; what is available is their difference.
             QVector<std::pair<std::int64_t, std::int64_t>> steps{{available + reserved, reserved}};
             // A refund reserves its money on approval. Everything else ends a reservation that exists already.

@@ -11,6 +11,7 @@ namespace tekil::ui::actions {
 struct EffectView {
     QStringList steps; // "Before", "After"; for a refund, "On approval" between them
     QVector<ChangeRow> changes;
+    QVector<ChangeRow> details; // those that the summary leaves out, such as balances
     QVector<PostingLine> postings, sums;
     bool balanced = true;
     QString when; // when the entries are written

@@ -63,19 +63,26 @@ QString evidenceSentence(const QJsonObject& item)
     if (source == u"void_line"_s)
         return Text::tr("%1, line %2, lists this charge as voided.").arg(file, line);
     if (source == u"absent_from_file"_s)
-        return Text::tr("%1 covers its time and does not list it.").arg(file);
+        return Text::tr("%1 covers that period, but does not list this operation.").arg(file);
     if (source == u"refund_retry"_s)
         return (item[u"hasFailed"].toBool()
                     ? Text::tr("On %1, the provider reported that it retried a refund of this payment and failed.")
                     : Text::tr("On %1, the provider reported that it retried a refund of this payment and succeeded."))
             .arg(formatter().date(item[u"createdUs"].toInteger()));
+    if (source == u"case"_s && item[u"caseKind"_s] == u"late_decline"_s)
+        return item[u"isRetracted"_s].toBool()
+                   ? Text::tr("The provider declined this completed payment, and then retracted the decline.")
+                   : Text::tr("The provider declined this payment after it was completed.");
     if (source == u"case"_s)
         return cases::caseWords(item[u"caseKind"_s].toString()).sentence;
     if (source == u"other_payment"_s)
         return Text::tr("This invoice has another payment of %1, made on %2: %3.")
             .arg(moneyIn(item), formatter().date(item[u"createdUs"_s].toInteger()),
                  wordOf(statusFromName(item[u"status"_s].toString()).value_or(Shape::Unknown)));
-    const QString listed = Text::tr("%1, line %2, lists %3 (reference %4).").arg(file, line, moneyIn(item), reference);
+    const QString listed
+        = item[u"providerReference"_s].isString()
+              ? Text::tr("%1, line %2, lists %3 (reference %4).").arg(file, line, moneyIn(item), reference)
+              : Text::tr("%1, line %2, lists %3.").arg(file, line, moneyIn(item));
     if (source == u"held_file"_s)
         return listed + u' ' + Text::tr("The file awaits approval.");
     return source == u"unapplied_file"_s ? listed + u' ' + Text::tr("The line has not been applied yet.") : listed;

@@ -58,12 +58,12 @@ ReasonDialog::ReasonDialog(QWidget* over, const QString& decision, const Request
 {
     const bool rejects = decision == QStringLiteral("reject");
     setHeading(rejects ? tr("Reject request") : tr("Send back request"),
-               (head.isMerchants() ? tr("%1, requested by %2. It fails, and its amount is released.")
-                                   : tr("%1, requested by %2. No money is moved."))
+               (head.isMerchants() ? tr("Requested by %2: %1. It fails, and its amount is released.")
+                                   : tr("Requested by %2: %1. No money is moved."))
                    .arg(actOn(head), head.maker));
     m_row = new FormRow(rejects ? tr("Reason for rejection") : tr("Required changes"), m_reason);
     body()->addWidget(m_row);
-    actButton()->setText(rejects ? tr("Reject %1").arg(actOn(head)) : tr("Send back to %1").arg(head.maker));
+    actButton()->setText(rejects ? tr("Reject request") : tr("Send back to %1").arg(head.maker));
     connect(actButton(), &Button::clicked, this, &ReasonDialog::finish);
     m_reason->setFocus();
 }

@@ -4,8 +4,11 @@
 
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_view.h"
+#include "ui/records/actions/close_balances.h"
+#include "ui/records/actions/dry_run.h"
 #include "ui/records/actions/effect_view.h"
 #include "ui/records/actions/evidence_file.h"
+#include "ui/records/actions/held_evidence.h"
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/evidence/evidence_view.h"
@@ -65,10 +68,10 @@ RequestSubject subjectOf(const QString& kind, const std::function<ActionFacts()>
 }
 
 RequestDialog::RequestDialog(Session* session, const QString& kind, const RequestSubject& subject, QWidget* over)
-    : FormDialog(over, 1000), m_session(session), m_kind(kind), m_subject(subject), m_reasonCodeRow(nullptr),
-      m_reasonRow(nullptr), m_kindRow(nullptr), m_evidenceRow(nullptr), m_reasonCode(new QComboBox),
-      m_evidenceKind(new QComboBox), m_reason(linesField(2)), m_evidence(linesField(2)), m_attach(new Button({})),
-      m_fileRows(new QVBoxLayout), m_effectTitle(new Label({}, Face::Body, QFont::Bold)),
+    : FormDialog(over, 1000), m_session(session), m_kind(kind), m_subject(subject), m_dryRun(new DryRun(session, this)),
+      m_reasonCodeRow(nullptr), m_reasonRow(nullptr), m_kindRow(nullptr), m_reasonCode(new QComboBox),
+      m_evidenceKind(new QComboBox), m_reason(linesField(4)), m_attach(new Button({})), m_fileRows(new QVBoxLayout),
+      m_effectTitle(new Label({}, Face::Body, QFont::Bold)),
       m_effectNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_found(new evidence::EvidenceView),
       m_warnings(new MessageBand(MessageBand::Kind::Warning)), m_changes(new ChangeTable), m_postings(new PostingTable)
 {
@@ -89,10 +92,6 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
         if (!m_previewSoon.isActive() && !m_bulk)
             m_previewSoon.start();
     });
-    if (m_bulk) { // an outage is resolved on the provider's answer
-        m_firstReason = u"provider_answer"_s;
-        m_firstEvidenceKind = u"provider_statement"_s;
-    }
     readChoices();
     if (hasAmount())
         onAmount();
@@ -101,7 +100,6 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
     showAct();
     (m_amount                                         ? static_cast<QWidget*>(m_amount)
      : m_fields && (m_bulk || m_fields->focusProxy()) ? static_cast<QWidget*>(m_fields)
-     : m_bulk                                         ? static_cast<QWidget*>(m_reason)
                                                       : m_reasonCode)
         ->setFocus();
 }
@@ -114,6 +112,7 @@ void RequestDialog::fillFrom(const RequestRecord& request)
         objection->setWordWrap(true);
         body()->insertWidget(0, objection);
     }
+    m_isFilled = true;
     m_firstReason = request.reasonCode;
     m_firstEvidenceKind = request.evidenceKind;
     m_firstAmount.clear();
@@ -124,7 +123,8 @@ void RequestDialog::fillFrom(const RequestRecord& request)
     if (m_bulk)
         m_bulk->setExcluded(request.members[u"exclude"].toVariant().toStringList());
     m_reason->setPlainText(request.reason);
-    m_evidence->setPlainText(request.evidenceText);
+    if (!request.evidenceText.isEmpty() && request.evidenceText != request.reason)
+        m_reason->setPlainText(request.reason + u'\n' + request.evidenceText);
     for (const EvidenceFile& file : request.files)
         m_files << File{m_nextFile++, file.name, file.sha256, file.bytes};
     showFiles();
@@ -168,14 +168,14 @@ void RequestDialog::build()
     m_reasonCode->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_reasonCodeRow = new FormRow({}, m_reasonCode);
     form->addWidget(m_reasonCodeRow);
-    m_reasonRow = new FormRow({}, m_reason);
-    form->addWidget(m_reasonRow);
     addEvidence(form);
     form->addStretch(1);
     columns->addWidget(buildPreview(), 3); // last, for the tab order
     retranslate();
     connect(m_reasonCode, &QComboBox::currentIndexChanged, this, [this] {
         m_reasonCodeRow->setNote({}, {});
+        if (dependsOnReason())
+            askPreview();
         forgetSent();
     });
     connect(m_reason, &QPlainTextEdit::textChanged, this, [this] {
@@ -209,9 +209,9 @@ void RequestDialog::retranslate()
     if (m_fields)
         m_fields->updateTexts();
     m_reasonCodeRow->setLabel(tr("Reason"));
-    m_reasonRow->setLabel(tr("Comment for the approver"));
+    m_reasonRow->setLabel(needsEvidence() ? tr("What the evidence says, and its source")
+                                          : tr("Comment for the approver"));
     m_kindRow->setLabel(tr("Evidence"));
-    m_evidenceRow->setLabel(tr("Summary and source of the evidence"));
     m_attach->setText(tr("Attach file…"));
     m_effectTitle->setText(tr("Preview"));
     const auto nameItems = [](QComboBox* box, const QString& none, QString (*word)(const QString&)) {
@@ -243,8 +243,8 @@ void RequestDialog::addEvidence(QVBoxLayout* form)
     m_evidenceKind->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_kindRow = new FormRow({}, m_evidenceKind);
     form->addWidget(m_kindRow);
-    m_evidenceRow = new FormRow({}, m_evidence);
-    form->addWidget(m_evidenceRow);
+    m_reasonRow = new FormRow({}, m_reason);
+    form->addWidget(m_reasonRow);
     auto* files = new QVBoxLayout;
     files->setSpacing(px(4));
     m_attach->setLineIcon(Icon::Plus);
@@ -252,10 +252,6 @@ void RequestDialog::addEvidence(QVBoxLayout* form)
     files->addLayout(m_fileRows);
     form->addLayout(files);
     connect(m_attach, &Button::clicked, this, &RequestDialog::chooseFile);
-    connect(m_evidence, &QPlainTextEdit::textChanged, this, [this] {
-        m_evidenceRow->setNote({}, {});
-        onEvidence();
-    });
     connect(m_evidenceKind, &QComboBox::currentIndexChanged, this, [this] {
         m_kindRow->setNote({}, {});
         onEvidence();
@@ -278,11 +274,19 @@ QWidget* RequestDialog::buildPreview()
     effect->addWidget(m_found);
     effect->addWidget(m_changes);
     effect->addWidget(m_postings);
+    if (actionKind(m_kind).object == ActionObject::Day) {
+        m_balances = new CloseBalances(m_session);
+        effect->insertWidget(effect->indexOf(m_changes), m_balances);
+    }
     if (isBulk(m_kind)) {
+        m_summary = new FactsList;
         m_bulk = new BulkView(m_session);
         m_bulk->hide();
         effect->addWidget(m_bulk, 100);
+        effect->addWidget(m_summary);
         connect(m_bulk, &BulkView::choiceChanged, this, [this] {
+            setChanged();
+            m_dryRun->cancel();
             m_preview = {};
             onEvidence();
             askPreview();
@@ -306,10 +310,32 @@ void RequestDialog::readChoices()
             if (row.boolean(1))
                 m_kindsWithFile << row.text(0);
         }
-        m_reasonCode->setCurrentIndex(std::max(m_reasonCode->findData(m_firstReason), 0));
-        m_evidenceKind->setCurrentIndex(std::max(m_evidenceKind->findData(m_firstEvidenceKind), 0));
-        retranslate();
+        selectFirstChoices();
     });
+}
+
+// What the operator has chosen meanwhile stays.
+void RequestDialog::selectFirstChoices()
+{
+    if (m_reasonCode->count() == 0)
+        return;
+    if (m_firstReason == u"suggested" && m_reasonCode->findData(m_firstReason) < 0) // offered only where it is true
+        m_reasonCode->insertItem(1, QString(), QVariant(m_firstReason));
+    for (const auto& [list, code] : {std::pair(m_reasonCode, m_firstReason), {m_evidenceKind, m_firstEvidenceKind}})
+        if (list->currentIndex() <= 0)
+            list->setCurrentIndex(std::max(list->findData(code), 0));
+    retranslate();
+}
+
+void RequestDialog::fillHeldEvidence()
+{
+    const HeldEvidence held = heldEvidenceOf(m_kind, m_preview);
+    if (std::exchange(m_isFilled, true) || held.text.isEmpty() || !m_reason->document()->isEmpty())
+        return;
+    m_firstReason = held.reasonCode;
+    m_firstEvidenceKind = held.kind;
+    m_reason->setPlainText(held.text);
+    selectFirstChoices();
 }
 
 void RequestDialog::onAmount()
@@ -364,6 +390,7 @@ void RequestDialog::resetPreview()
     if (m_bulk)
         m_bulk->hide();
     m_session->cancel(m_previewRequest);
+    m_dryRun->cancel();
     m_previewSoon.start();
     forgetSent();
     showPreview();
@@ -399,7 +426,8 @@ Wanted RequestDialog::wanted() const
     if (hasAmount() && m_reading.kind == AmountReading::Kind::Read)
         wanted.amountMinor = m_reading.minor;
     wanted.evidence.kind = m_evidenceKind->currentData().toString();
-    wanted.evidence.text = m_evidence->toPlainText().trimmed();
+    if (!wanted.evidence.kind.isEmpty())
+        wanted.evidence.text = wanted.reason;
     for (const File& file : m_files)
         wanted.evidence.files << file.sha256;
     wanted.evidence.beside = m_fields ? m_fields->members().value_or(QJsonObject()) : m_subject.beside;
@@ -420,49 +448,66 @@ void RequestDialog::askPreview()
         return;
     m_session->cancel(m_previewRequest);
     m_previewRequest = m_session->ask(Lane::Inspector, {previewQuery(wanted())}, this,
-                                      [this](const Answer& got) { takePreview(got); });
+                                      [this](const Answer& got) { takeAnswer(got); });
 }
 
-void RequestDialog::takePreview(const Answer& got)
+// A preview counts only together with its dry run, so that nothing is requested before all of it is shown.
+void RequestDialog::takeAnswer(const Answer& got)
 {
+    const bool hasFailed = got.failed() || got.rows.front().isEmpty();
+    const QJsonObject answer = hasFailed ? QJsonObject()
+                                         : QJsonDocument::fromJson(got.rows.front().front().text(0).toUtf8()).object();
+    if (answer.contains(u"effectHash"_s)) {
+        const QString key = answer[u"effectHash"_s].toString() + (dependsOnReason() ? wanted().reasonCode : QString());
+        return m_dryRun->run(changesQuery(wanted()), key,
+                             [this, answer, key] { takePreview(m_dryRun->addTo(answer, key)); });
+    }
+    m_dryRun->cancel();
     m_preview = {};
-    if (std::exchange(m_previewFailed, false))
-        band()->hide();
-    if (got.failed() || got.rows.front().isEmpty()) {
-        band()->setKind(MessageBand::Kind::Failed);
+    if (hasFailed)
         band()->setText(tr("Could not load the preview."),
                         got.failed() ? QString::fromStdString(got.error->detail) : QString());
-        band()->show();
-        m_previewFailed = true;
-    } else {
-        const QJsonObject answer = QJsonDocument::fromJson(got.rows.front().front().text(0).toUtf8()).object();
-        const QString code = answer.value(u"code"_s).toString();
-        const bool isRefused = answer.value(u"outcome"_s).toString() == u"refused"_s;
-        if (m_bulk) {
-            m_bulk->showPreview(isRefused ? answer.value(u"facts"_s).toObject() : answer);
-            m_bulk->setVisible(!isRefused || code == u"object_state"_s);
-        }
-        if (isRefused) {
-            const RefusalWords words = m_bulk && code == u"object_state"_s
-                                           ? RefusalWords{tr("None of these payments can be resolved."),
-                                                          tr("The list shows why.")}
-                                           : refusalWords(code, answer.value(u"facts"_s).toObject());
-            band()->setKind(MessageBand::Kind::Failed);
-            band()->setText(words.sentence,
-                            (evidenceLines(answer.value(u"facts"_s).toObject()) << words.whatToDo).join(u' '));
-            band()->show();
-            m_previewFailed = true;
-        } else {
-            m_preview = answer;
-            m_operation = answer[u"bulk"_s][u"isMixed"_s].toBool() ? u"mixed"_s : answer[u"operation"_s].toString();
-            retranslate();
-            if (const QString first = std::exchange(m_firstAmount, {}); m_amount && m_amount->text() == first) {
-                const QString own = typedAmount(answer[u"amountMinor"_s].toInteger(), m_subject.amount.exponent,
-                                                formatter().language());
-                if (own != first)
-                    m_amount->setText(own);
-            }
-        }
+    else
+        takeRefusal(answer);
+    band()->setKind(MessageBand::Kind::Failed);
+    band()->show();
+    m_previewFailed = true;
+    showPreview();
+    showAct();
+}
+
+void RequestDialog::takeRefusal(const QJsonObject& refusal)
+{
+    const QString code = refusal[u"code"_s].toString();
+    const QJsonObject facts = refusal[u"facts"_s].toObject();
+    const bool listsItems = m_bulk && code == u"object_state"_s;
+    if (m_bulk) {
+        m_bulk->showPreview(facts);
+        m_bulk->setVisible(listsItems);
+    }
+    const RefusalWords words = listsItems ? RefusalWords{tr("None of these payments can be resolved."),
+                                                         tr("The list shows why.")}
+                                          : refusalWords(code, facts);
+    band()->setText(words.sentence, (evidenceLines(facts) << words.whatToDo).join(u' '));
+}
+
+void RequestDialog::takePreview(const QJsonObject& preview)
+{
+    if (std::exchange(m_previewFailed, false))
+        band()->hide();
+    m_preview = preview;
+    m_operation = preview[u"operation"_s].toString();
+    if (m_bulk) {
+        m_bulk->showPreview(preview);
+        m_bulk->show();
+    }
+    fillHeldEvidence();
+    retranslate();
+    if (const QString first = std::exchange(m_firstAmount, {}); m_amount && m_amount->text() == first) {
+        const QString own = typedAmount(preview[u"amountMinor"_s].toInteger(), m_subject.amount.exponent,
+                                        formatter().language());
+        if (own != first)
+            m_amount->setText(own);
     }
     showPreview();
     showAct();
@@ -470,33 +515,33 @@ void RequestDialog::takePreview(const Answer& got)
 
 void RequestDialog::showPreview()
 {
-    const bool has = !m_preview.isEmpty();
-    m_changes->setVisible(has && !m_bulk);
-    m_postings->setVisible(has && !m_bulk);
     m_found->setEvidence(m_preview.value(u"evidence"_s).toArray());
-    m_warnings->hide();
-    if (!has) {
-        m_effectNote->setText(m_previewFailed ? QString() : tr("Complete the form to see the preview."));
-        return;
-    }
-    m_effectNote->setText(approversText(m_preview));
-    if (m_bulk)
-        return;
+    if (m_balances)
+        m_balances->showEffect(m_preview);
+    m_effectNote->setText(hasPreview()      ? approversText(m_preview)
+                          : m_previewFailed ? QString()
+                                            : tr("Complete the form to see the preview."));
+    showEffect();
+}
+
+void RequestDialog::showEffect()
+{
     RequestHead head;
     head.kind = m_kind;
     head.provider = m_subject.provider;
     head.merchant = m_subject.merchant;
-    head.accountId = m_subject.accountId;
-    head.collectionAccountId = m_subject.collectionAccountId;
     if (!m_subject.words)
         head.amount = Amount{m_reading.minor, m_subject.amount.exponent, m_subject.amount.currency};
-    const EffectView view = viewOf(m_preview, head);
+    const EffectView view = hasPreview() ? viewOf(m_preview, head) : EffectView();
     m_warnings->setText(view.warnings.value(0), view.warnings.mid(1).join(u' '));
     m_warnings->setVisible(!view.warnings.isEmpty());
+    if (m_summary)
+        m_summary->setFacts(view.summary);
     m_changes->setSteps(view.steps);
     m_changes->setRows(view.changes);
+    m_changes->setVisible(hasPreview() && !m_bulk);
     m_postings->setPostings(view.postings, view.sums, view.balanced);
-    m_postings->setVisible(!view.postings.isEmpty());
+    m_postings->setVisible(!view.postings.isEmpty() && !m_bulk);
 }
 
 QString RequestDialog::previewNote() const
@@ -513,7 +558,7 @@ QString RequestDialog::actText() const
     const bool read = m_reading.kind == AmountReading::Kind::Read;
     const QString money = formatter().money(read ? m_reading.minor : m_subject.amount.minor, m_subject.amount.exponent,
                                             m_subject.amount.currency);
-    return kindText(read || !hasAmount() ? money : u"–"_s).formButton;
+    return kindText(read || !hasAmount() ? money : QString()).formButton;
 }
 
 void RequestDialog::showAct()
@@ -532,7 +577,9 @@ void RequestDialog::attach(const QString& path)
     file.id = m_nextFile++;
     file.name = QFileInfo(path).fileName();
     m_files << file;
-    m_evidenceRow->setNote({}, {});
+    setChanged();
+    m_kindRow->setNote({}, {});
+    m_reasonRow->setNote({}, {});
     showFiles();
     onEvidence();
     readFile(path, this, [this, id = file.id](const ReadFile& read) { send(id, read); });
@@ -567,7 +614,7 @@ void RequestDialog::onAttached(int id, const ActState& state)
 void RequestDialog::refuseFile(int id, const QString& problem)
 {
     takeOff(id);
-    m_evidenceRow->setNote(FieldNote::Kind::Wrong, problem);
+    m_reasonRow->setNote(FieldNote::Kind::Wrong, problem);
 }
 
 void RequestDialog::takeOff(int id)
@@ -618,16 +665,13 @@ bool RequestDialog::isComplete()
     };
     if (m_reasonCode->currentData().toString().isEmpty())
         missing(m_reasonCodeRow, m_reasonCode, tr("Select a reason."));
-    if (m_reason->toPlainText().trimmed().isEmpty())
-        missing(m_reasonRow, m_reason, tr("Enter a comment for the approver."));
-    const Attached evidence = wanted().evidence;
-    const bool has = !evidence.text.isEmpty() || !evidence.files.isEmpty();
-    if (evidence.kind.isEmpty() && (has || needsEvidence()))
+    const Wanted filled = wanted();
+    if (filled.evidence.kind.isEmpty() && (!m_files.isEmpty() || needsEvidence()))
         missing(m_kindRow, m_evidenceKind, tr("Select the evidence type."));
-    else if (!evidence.kind.isEmpty() && !has)
-        missing(m_evidenceRow, m_evidence, tr("Describe the evidence or attach a file."));
-    else if (m_kindsWithFile.contains(evidence.kind) && evidence.files.isEmpty())
-        missing(m_evidenceRow, m_attach, tr("Attach the file."));
+    else if (m_kindsWithFile.contains(filled.evidence.kind) && m_files.isEmpty())
+        missing(m_kindRow, m_attach, tr("Attach the file."));
+    if (filled.reason.isEmpty())
+        missing(m_reasonRow, m_reason, tr("Enter a comment for the approver."));
     if (first)
         first->setFocus();
     return !first;
@@ -677,7 +721,7 @@ void RequestDialog::onAct(const ActState& state)
 void RequestDialog::freeze(bool frozen)
 {
     m_frozen = frozen;
-    const QVector<QWidget*> fields{m_fields, m_amount, m_reasonCode, m_reason, m_evidenceKind, m_evidence, m_attach};
+    const QVector<QWidget*> fields{m_fields, m_amount, m_reasonCode, m_reason, m_evidenceKind, m_attach};
     for (QWidget* field : fields)
         if (field)
             field->setEnabled(!frozen);

@@ -17,6 +17,7 @@ class QPlainTextEdit;
 
 namespace tekil::ui {
 class ChangeTable;
+class FactsList;
 class PostingTable;
 } // namespace tekil::ui
 
@@ -27,6 +28,8 @@ class EvidenceView;
 namespace tekil::ui::actions {
 
 class BulkView;
+class CloseBalances;
+class DryRun;
 struct ReadFile;
 
 // What the form says of an act that is about no payment.
@@ -66,9 +69,9 @@ public:
     RequestFields* ownFields() const { return m_fields; }
     FormRow* amountRow() const { return m_amountRow; }
     QComboBox* reasonCodeField() const { return m_reasonCode; }
-    QPlainTextEdit* reasonField() const { return m_reason; }
+    QPlainTextEdit* reasonField() const { return m_reason; } // the comment, which also describes the evidence
     QComboBox* evidenceKindField() const { return m_evidenceKind; }
-    QPlainTextEdit* evidenceField() const { return m_evidence; }
+    QPlainTextEdit* evidenceField() const { return m_reason; }
     BulkView* bulkView() const { return m_bulk; } // null for other kinds
     bool hasPreview() const { return !m_preview.isEmpty(); }
     // Reads the file and sends it to be kept as evidence; what went wrong is told under the field.
@@ -105,7 +108,12 @@ private:
     void onEvidence();
     void resetPreview();
     void askPreview();
-    void takePreview(const Answer& got);
+    void takeAnswer(const Answer& got);
+    void takePreview(const QJsonObject& preview);
+    void takeRefusal(const QJsonObject& refusal);
+    void fillHeldEvidence();
+    void selectFirstChoices();
+    void showEffect();
     void showPreview();
     void showAct();
     void forgetSent(); // a changed form is another act
@@ -119,6 +127,7 @@ private:
     QString actText() const;
     ActionText kindText(const QString& money = {}) const;
     bool hasAmount() const;
+    bool dependsOnReason() const { return m_kind == u"close_case"; } // a wrong report is no extra charge
     bool needsEvidence() const { return actionKind(m_kind).needsEvidence; }
 
     Session* m_session;
@@ -135,14 +144,16 @@ private:
     quint64 m_previewRequest = 0;
     QTimer m_previewSoon;
     QString m_actId; // the act that was sent from here, or empty
+    DryRun* m_dryRun;
+    bool m_isFilled = false; // from held evidence or an earlier request, which happens once
     bool m_frozen = false;
     bool m_previewFailed = false; // the band tells why
 
     RequestFields* m_fields = nullptr;
     QLineEdit* m_amount = nullptr;
-    FormRow *m_amountRow = nullptr, *m_reasonCodeRow, *m_reasonRow, *m_kindRow, *m_evidenceRow;
+    FormRow *m_amountRow = nullptr, *m_reasonCodeRow, *m_reasonRow, *m_kindRow;
     QComboBox *m_reasonCode, *m_evidenceKind;
-    QPlainTextEdit *m_reason, *m_evidence;
+    QPlainTextEdit* m_reason;
     Button* m_attach;
     QVBoxLayout* m_fileRows;
     Label *m_effectTitle, *m_effectNote;
@@ -150,7 +161,9 @@ private:
     MessageBand* m_warnings;
     ChangeTable* m_changes;
     PostingTable* m_postings;
+    FactsList* m_summary = nullptr; // of a bulk request
     BulkView* m_bulk = nullptr;
+    CloseBalances* m_balances = nullptr;
 };
 
 } // namespace tekil::ui::actions

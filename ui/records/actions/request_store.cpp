@@ -34,6 +34,12 @@ QVariant orNull(const std::optional<std::int64_t>& value)
     return value ? QVariant::fromValue(qlonglong(*value)) : QVariant(QMetaType::fromType<qlonglong>());
 }
 
+Query asDryRun(Query query)
+{
+    query.name += u".dry_run"_s;
+    return query;
+}
+
 } // namespace
 
 std::int64_t RequestRecord::approvedUs() const
@@ -150,6 +156,11 @@ std::optional<RequestRecord> recordOf(const Answer& answer)
     record.found = QJsonDocument::fromJson(row.text(35).toUtf8()).array();
     record.isReturned = row.boolean(36);
     record.effect = objectOf(row.text(28));
+    record.head.customer = row.text(37);
+    if (record.head.kind == u"fund_account"_s)
+        for (const QJsonValue entry : record.effect.value(u"entries"_s).toArray())
+            if (entry[u"accountId"].toInteger() == record.head.objectId.toLongLong())
+                record.head.customer = entry[u"accountName"].toString();
     record.code = row.text(29);
     record.facts = objectOf(row.text(32));
     record.cost = payments::costOf(row.text(33));
@@ -183,13 +194,25 @@ QString evidenceJson(const Attached& evidence)
 
 Query previewQuery(const Wanted& wanted)
 {
-    Query query = statement(sqlActions::preview, {{u":kind"_s, wanted.kind},
-                                                  {u":object_id"_s, wanted.objectId},
-                                                  {u":amount_minor"_s, orNull(wanted.amountMinor)},
-                                                  {u":evidence"_s, textOf(wanted.evidence.beside)}});
-    if (wanted.kind == u"void_settlement"_s)
-        query.name += u".dry_run"_s;
-    return query;
+    const Query query = statement(sqlActions::preview, {{u":kind"_s, wanted.kind},
+                                                        {u":object_id"_s, wanted.objectId},
+                                                        {u":amount_minor"_s, orNull(wanted.amountMinor)},
+                                                        {u":evidence"_s, textOf(wanted.evidence.beside)}});
+    return wanted.kind == u"void_settlement"_s ? asDryRun(query) : query;
+}
+
+Query changesQuery(const Wanted& wanted)
+{
+    return asDryRun(statement(sqlActions::changes, {{u":kind"_s, wanted.kind},
+                                                    {u":object_id"_s, wanted.objectId},
+                                                    {u":amount_minor"_s, orNull(wanted.amountMinor)},
+                                                    {u":evidence"_s, textOf(wanted.evidence.beside)},
+                                                    {u":reason_code"_s, wanted.reasonCode}}));
+}
+
+Query changesQuery(const QString& requestId)
+{
+    return asDryRun(statement(sqlActions::requestChanges, {{u":request_id"_s, requestId}}));
 }
 
 Act requestAct(const Wanted& wanted, const QJsonObject& preview, const QString& what)

@@ -44,6 +44,9 @@ struct Wanted {
     Attached evidence;
 };
 Query previewQuery(const Wanted& wanted);
+// For DryRun.
+Query changesQuery(const Wanted& wanted);
+Query changesQuery(const QString& requestId);
 // Bound to what the preview showed: its object's version and its hash. `what` says it to people.
 Act requestAct(const Wanted& wanted, const QJsonObject& preview, const QString& what);
 Act decideAct(const RequestHead& head, const QString& decision, const QString& reason);

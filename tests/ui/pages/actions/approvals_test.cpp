@@ -179,9 +179,8 @@ private Q_SLOTS:
         QCOMPARE(checker->page()->id(), u"approvals"_s);
         choosesRequest(checker, id);
         RequestDetail* detail = approvals(checker)->detail();
-        QCOMPARE(detail->sentence(), u"Refund 400.50 TRY of invoice 45733 through bank, for shop, from account "_s
-                                         + QString::number(detail->record()->head.collectionAccountId)
-                                         + u" to account 101."_s);
+        QCOMPARE(detail->sentence(),
+                 u"Refund 400.50 TRY of invoice 45733 from shop to customer C-20418, through bank."_s);
         QCOMPARE(detail->approveButton()->text(), u"Approve refund of 400.50 TRY, invoice 45733"_s);
         QVERIFY(!detail->approveButton()->isDefault() && detail->approveButton()->shortcut().isEmpty());
         QVERIFY(!detail->approveButton()->hasFocus());

@@ -50,6 +50,12 @@ class RequestFormsTest : public ConsoleTest {
         page->open(qt(request));
         QTRY_VERIFY(page->detail()->record() && page->detail()->record()->head.id == qt(request));
     }
+    static void attest(RequestDialog* form)
+    {
+        pick(form->reasonCodeField(), u"provider_answer"_s);
+        pick(form->evidenceKindField(), u"provider_statement"_s);
+        form->reasonField()->setPlainText(u"Outage, ticket 4471"_s);
+    }
     std::string pending() const
     {
         return m_console->sql("select request_id from tekil.action_request where state = 'pending'");
@@ -67,8 +73,7 @@ private Q_SLOTS:
             form->bulkView()->table()->select(id);
             QCOMPARE(form->bulkView()->includeButton()->text(), u"Leave out"_s);
             form->bulkView()->includeButton()->click();
-            form->reasonField()->setPlainText(u"Outage"_s);
-            form->evidenceField()->setPlainText(u"Ticket 4471"_s);
+            attest(form);
             QTRY_VERIFY(form->actButton()->text().contains(u"%1 payments"_s.arg(before - 1)));
             form->actButton()->click();
         };
@@ -124,6 +129,35 @@ private Q_SLOTS:
         QVERIFY(summary.isHidden());
     }
 
+    void aCorrectionShowsAllThatItChanges()
+    {
+        const std::string payment = m_console->seed().payment("Completed", "77", 82'000);
+        m_console->seed().finish(payment, "declined");
+        m_console->sql("update tekil.merchant set api_version = 2; insert into tekil.webhook_endpoint (merchant_id, "
+                       "url, allow_private) select merchant_id, 'https://shop.example', false from tekil.merchant");
+        const QString kind = u"book_difference"_s;
+        const auto rowsOf = [](const QWidget* view) {
+            return view->findChild<ChangeTable*>()->accessibleDescription();
+        };
+        const QString expected = u"Payment: Completed → Failed (corrected); Held money: 820.00 → 0.00; Invoice 77: not "
+                                 "payable → payable again; Case 1: open → resolved; Shortfall at the provider: – → "
+                                 "820.00; Merchant: shop gets the webhook "
+                                 "payment.corrected"_s;
+        RequestDialog* form = openForm(kind, subjectOf(kind, [] { return ActionFacts{.objectId = u"1"_s}; }));
+        QTRY_VERIFY(form->hasPreview());
+        QVERIFY2(rowsOf(form).contains(expected), qPrintable(rowsOf(form)));
+        pick(form->reasonCodeField(), u"investigated"_s);
+        form->reasonField()->setPlainText(u"The bank confirms the decline"_s);
+        form->actButton()->click();
+        QTRY_VERIFY(!pending().empty());
+
+        const RequestDetail* detail = approvals(u"finance1"_s, pending())->detail();
+        QVERIFY2(rowsOf(detail).contains(expected), qPrintable(rowsOf(detail)));
+        QCOMPARE(detail->approveButton()->text(), u"Approve posting of 820.00 TRY"_s);
+        QVERIFY(
+            detail->evidenceView()->lines().contains(u"The provider declined this payment after it was completed."));
+    }
+
     void anApprovalFitsASidePanel()
     {
         PaymentSeed& seed = m_console->seed();
@@ -141,6 +175,7 @@ private Q_SLOTS:
             QVERIFY(detail.rect().contains(button->mapTo(&detail, button->rect().bottomRight())));
             QVERIFY(button->width() >= button->sizeHint().width());
         }
+        QVERIFY(textsUnder(&detail).contains(u"Payment\nCompleted → Partly refunded"));
     }
 
     void theApproverSeesTheAccountsDebt()
@@ -150,7 +185,7 @@ private Q_SLOTS:
                                                  400);
         m_console->sql("insert into tekil.debt values (101, 60000)");
         QVERIFY(marksOf(*approvals(u"finance1"_s, request)->detail()->record())
-                    .contains(Mark{true, u"Account 101 owes 600.00 TRY"_s}));
+                    .contains(Mark{true, u"C-20418 owes 600.00 TRY"_s}));
     }
 
     void aCreditIsShownAsRepayingTheDebtFirst()
@@ -217,9 +252,8 @@ private Q_SLOTS:
         QCOMPARE(form->bulkView()->summary(), u"Left out: 1. With contrary evidence: 1."_s);
         form->bulkView()->includeButton()->click();
         QTRY_COMPARE(form->actButton()->text(), u"Request to mark 3 operations as not executed"_s);
-        QCOMPARE(form->focusWidget(), form->reasonField());
-        form->reasonField()->setPlainText(u"Outage"_s);
-        form->evidenceField()->setPlainText(u"Ticket 4471"_s);
+        QCOMPARE(form->focusWidget(), form->reasonCodeField());
+        attest(form);
         form->actButton()->click();
         QTRY_VERIFY(!pending().empty());
 
@@ -228,6 +262,17 @@ private Q_SLOTS:
         const RequestDetail* detail = approvals(u"finance1"_s, pending())->detail();
         QTRY_COMPARE(detail->sentence(), u"Mark 2 of 3 operations as not executed by bank, 12.00 TRY in total."_s);
         QCOMPARE(detail->approveButton()->text(), u"Approve marking 2 of 3 operations as not executed"_s);
+        QTRY_COMPARE(detail->bulkView()->table()->model()->rowOf(qt(late)), 2);
+        QVERIFY2(textsUnder(detail).contains(u"shop has no webhook for payment.failed"),
+                 qPrintable(textsUnder(detail)));
+
+        m_console->sql(
+            "set session authorization finance1; select console.decide_action(gen_random_uuid(), request_id, "
+            "version, effect_hash, 'send_back', 'Ask again') from console.action_request");
+        QTRY_COMPARE(detail->record()->head.state, RequestState::SentBack);
+        settle();
+        QCOMPARE(actOn(detail->record()->head), u"marking 2 of 3 operations as not executed"_s);
+        QCOMPARE(detail->bulkView()->current()[u"payments"_s].toInt(), 2);
     }
 
     void aFilterNeverLeavesAHiddenRequestToApprove()

@@ -235,7 +235,7 @@ private Q_SLOTS:
         withdraw("W1", 70'000, "captured");
         const std::string known = withdraw("W2", 400'000), fresh = withdraw("W3", 200'000, {}, "ba_new");
         actions::RequestDetail* detail = openRequest(fresh);
-        QCOMPARE(detail->sentence(), u"Pay out 2,000.00 TRY from account 101 through bank, for shop (reference W3)."_s);
+        QCOMPARE(detail->sentence(), u"Pay out 2,000.00 TRY for shop through bank (reference W3)."_s);
         for (const QString& text :
              {u"ba_new"_s, u"Never"_s, u"8,993,300.00 TRY available, 6,000.00 TRY reserved"_s, u"\n1,000.00 TRY\n"_s,
               u"\n5,000.00 TRY\n"_s, u"\n700.00 TRY\n"_s, u"4,000.00 TRY · Awaiting approval · ba_main"_s})
@@ -289,7 +289,6 @@ private Q_SLOTS:
         pick(form->reasonCodeField(), u"provider_answer"_s);
         form->reasonField()->setPlainText(u"Confirmed"_s);
         pick(form->evidenceKindField(), u"provider_statement"_s);
-        form->evidenceField()->setPlainText(u"Ticket 7"_s);
         QTRY_VERIFY(form->hasPreview());
         form->actButton()->click();
         QTRY_VERIFY(!detail->acts()->button(u"resolve"_s)->isEnabled());

@@ -92,6 +92,8 @@ private Q_SLOTS:
         button(u"close"_s)->click();
         auto* form = openDialog<actions::RequestDialog>();
         QVERIFY(form);
+        const QRegularExpression totals(uR"(Total in TRY\nDebit ([1-9][0-9.,]+), credit \1(\n|$))"_s);
+        QTRY_VERIFY2(textsUnder(form).contains(totals), qPrintable(textsUnder(form)));
         pick(form->reasonCodeField(), u"reviewed"_s);
         form->reasonField()->setPlainText(u"Checked against the bank."_s);
         QTRY_VERIFY(form->hasPreview() && form->actButton()->isEnabled());
@@ -167,7 +169,6 @@ private Q_SLOTS:
         pick(form->reasonCodeField(), u"opening_balance"_s);
         pick(form->evidenceKindField(), u"provider_statement"_s);
         form->reasonField()->setPlainText(u"Sales before Tekil."_s);
-        form->evidenceField()->setPlainText(u"Balance report"_s);
         QTRY_VERIFY(form->hasPreview() && form->actButton()->isEnabled());
         shootScreens(*form, u"journal-entry"_s);
         form->actButton()->click();

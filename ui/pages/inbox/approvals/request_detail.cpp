@@ -3,12 +3,13 @@
 
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_view.h"
+#include "ui/records/actions/close_balances.h"
+#include "ui/records/actions/dry_run.h"
 #include "ui/records/actions/effect_view.h"
 #include "ui/records/actions/evidence_file.h"
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/actions/request_store.h"
 #include "ui/records/actions/revision.h"
-#include "ui/records/days/trial_balance_view.h"
 #include "ui/records/evidence/evidence_view.h"
 #include "ui/records/transfers/record_link.h"
 #include "ui/toolkit/db/problem.h"
@@ -223,8 +224,8 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
       m_unchanged(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_hash(new Label({}, Face::Mono, QFont::Normal, Ink::Second)),
       m_recentTitle(new Label({}, Face::Body, QFont::Bold)), m_review(new FactsList), m_recent(new FactsList),
-      m_bulk(new BulkView(session)), m_balancesTitle(new Label({}, Face::Body, QFont::Bold)),
-      m_balances(new days::TrialBalanceView(session)), m_edit(new Button({})), m_found(new evidence::EvidenceView)
+      m_bulk(new BulkView(session)), m_balances(new CloseBalances(session)), m_edit(new Button({})),
+      m_found(new evidence::EvidenceView), m_summary(new FactsList), m_dryRun(new DryRun(session, this))
 {
     build();
     connectParts();
@@ -254,7 +255,7 @@ void RequestDetail::arrangeColumns()
     m_headColumn->setContentsMargins(edge, px(16), edge, px(12));
     m_marks->setDirection(direction);
     m_marks->setSpacing(px(m_isNarrow ? 0 : 20));
-    m_balancesTitle->setContentsMargins(edge, 0, 0, px(8));
+    m_balances->setContentsMargins(edge, 0, edge, 0);
     m_columns->setDirection(direction);
     m_columns->setStretch(0, m_isNarrow ? 0 : 1);
     m_columns->setStretch(1, m_isNarrow ? 1 : 0);
@@ -274,10 +275,8 @@ void RequestDetail::resizeEvent(QResizeEvent* event)
     if (std::exchange(m_isNarrow, isNarrow) == isNarrow)
         return;
     arrangeColumns();
-    if (m_record) {
-        showFooter();
-        tick();
-    }
+    if (m_record)
+        showRecord();
 }
 
 QWidget* RequestDetail::buildHead()
@@ -305,8 +304,6 @@ QWidget* RequestDetail::buildMiddle()
     auto* rows = new QVBoxLayout(content);
     rows->setContentsMargins(0, 0, 0, 0);
     rows->setSpacing(0);
-    m_balances->setFixedHeight(px(120));
-    rows->addWidget(m_balancesTitle);
     rows->addWidget(m_balances);
     m_columns = new QHBoxLayout;
     rows->addLayout(m_columns, 1);
@@ -322,6 +319,7 @@ QWidget* RequestDetail::buildMiddle()
     main->addWidget(m_recentTitle);
     main->addWidget(m_recent);
     main->addWidget(m_changesTitle);
+    main->addWidget(m_summary);
     main->addWidget(m_changes);
     main->addSpacing(px(12));
     auto* entries = new QHBoxLayout;
@@ -405,11 +403,9 @@ void RequestDetail::connectParts()
         m_sentence->setText(effectSentence(currentHead()));
         showFooter();
     });
-    connect(m_balances, &days::TrialBalanceView::loaded, this, [this] {
-        if (!m_record)
-            return;
-        m_balances->setFixedHeight(px(28) * (std::clamp(m_balances->model()->rowCount(), 3, 10) + 1) + px(8));
-        showFooter();
+    connect(m_balances, &CloseBalances::loaded, this, [this] {
+        if (m_record)
+            showFooter();
     });
     connect(m_edit, &Button::clicked, this, &RequestDetail::edit);
     connect(m_approve, &Button::clicked, this, [this] { decide(u"approve"_s, {}); });
@@ -430,6 +426,7 @@ void RequestDetail::open(const QString& requestId)
     if (requestId == m_wanted && m_record)
         return;
     if (requestId != m_wanted) {
+        m_dryRun->cancel();
         m_openAct.clear();
         m_act->hide();
         scrollToTop(this);
@@ -470,10 +467,19 @@ void RequestDetail::answer(const QString& requestId, const Answer& got)
     std::optional<RequestRecord> read = recordOf(got);
     if (!read)
         return showNothing(tr("Request not found."), requestId);
-    if (m_record == read)
+    // A request is shown, and can be approved, only together with all that it changes.
+    const bool isCurrent = read->now.value(u"effectHash"_s) == read->head.effectHash;
+    m_dryRun->run(changesQuery(requestId), isCurrent ? read->head.effectHash : QString(),
+                  [this, record = *read] { take(record); });
+}
+
+void RequestDetail::take(RequestRecord record)
+{
+    record.effect = m_dryRun->addTo(record.effect, record.head.effectHash);
+    if (m_record == record)
         return;
-    const bool isSideSame = m_record && sideOf(*m_record) == sideOf(*read);
-    m_record = std::move(read);
+    const bool isSideSame = m_record && sideOf(*m_record) == sideOf(record);
+    m_record = std::move(record);
     showRecord();
     if (!isSideSame)
         showSide();
@@ -482,7 +488,7 @@ void RequestDetail::answer(const QString& requestId, const Answer& got)
 RequestHead RequestDetail::currentHead() const
 {
     RequestHead head = m_record->head;
-    if (head.state == RequestState::Pending && m_bulk->hasRead(head.id))
+    if (waitsForDecision(head.state) && m_bulk->hasRead(head.id))
         head.about[u"current"_s] = m_bulk->current();
     return head;
 }
@@ -496,7 +502,7 @@ void RequestDetail::showRecord()
     m_entriesTitle->setHidden(isBulk(m_record->head.kind));
     showMarks();
     showReview();
-    showTrialBalance();
+    m_balances->showEffect(m_record->effect, m_record->head.id);
     showEffect();
     showLink();
     showFooter();
@@ -543,9 +549,8 @@ void RequestDetail::showEffect()
                                      : tr("Approving it would have a different effect. Reject it or send it back."));
     // Where it is still the same, with the balances of this moment; else as it was asked for.
     const bool fresh = open && m_record->now.value(u"effectHash"_s) == m_record->head.effectHash;
-    const EffectView view = isBulk(m_record->head.kind)
-                                ? EffectView()
-                                : viewOf(fresh ? m_record->now : m_record->effect, m_record->head);
+    const RequestHead& head = m_record->head;
+    const EffectView view = viewOf(fresh ? m_dryRun->addTo(m_record->now, head.effectHash) : m_record->effect, head);
     QStringList warnings = view.warnings;
     if (m_record->code == u"needs_superuser"_s || m_record->code == u"postings_open"_s)
         warnings << refusalWords(m_record->code, {}).sentence << refusalWords(m_record->code, {}).whatToDo;
@@ -553,20 +558,23 @@ void RequestDetail::showEffect()
     m_warnings->setText(warnings.value(0), warnings.mid(1).join(u' '));
     m_warnings->setVisible(!warnings.isEmpty());
     m_changes->setSteps(view.steps);
-    m_changes->setRows(view.changes);
-    m_changes->setVisible(!view.changes.isEmpty());
+    const bool isBrief = isBulk(head.kind) || (m_isNarrow && !view.summary.isEmpty());
+    m_summary->setFacts(view.summary);
+    m_summary->setVisible(isBrief);
+    m_changes->setRows(isBrief ? view.details : view.changes);
+    m_changes->setVisible(!m_changes->rows().isEmpty());
     m_changesTitle->setVisible(!view.changes.isEmpty());
     m_postings->setPostings(view.postings, view.sums, view.balanced);
-    m_postings->setVisible(!view.postings.isEmpty());
+    m_postings->setVisible(!view.postings.isEmpty() && !isBulk(head.kind));
     const Tense tense = tenseOf(m_record->head.state);
     m_changesTitle->setText(tense == Tense::Ahead  ? tr("Changes")
                             : tense == Tense::Done ? tr("Applied changes")
                                                    : tr("Requested changes, not applied"));
-    m_entriesTitle->setText(actionKind(m_record->head.kind).object == ActionObject::File
+    m_entriesTitle->setText(actionKind(head.kind).object == ActionObject::File && view.postings.isEmpty()
                                 ? tr("Entries are posted as each payment is resolved")
                             : view.postings.isEmpty() ? tr("No entries are posted")
                                                       : entriesTitle(tense));
-    m_entriesWhen->setText(tense == Tense::Ahead ? view.when : QString());
+    m_entriesWhen->setText(tense == Tense::Ahead && !isBulk(head.kind) ? view.when : QString());
 }
 
 void RequestDetail::showReview()
@@ -579,16 +587,6 @@ void RequestDetail::showReview()
     m_recentTitle->setVisible(showsRecent);
     m_recent->setFacts(showsRecent ? transfers::recentFacts(*review) : QVector<Fact>());
     m_recent->setVisible(showsRecent);
-}
-
-void RequestDetail::showTrialBalance()
-{
-    const QJsonObject close = m_record->effect.value(u"close"_s).toObject();
-    m_balancesTitle->setText(tr("Trial balance"));
-    m_balancesTitle->setHidden(close.isEmpty());
-    m_balances->setHidden(close.isEmpty());
-    if (!close.isEmpty())
-        m_balances->showDays(close[u"firstDay"_s].toString(), close[u"lastDay"_s].toString(), m_record->head.id);
 }
 
 void RequestDetail::showLink()
@@ -623,7 +621,7 @@ void RequestDetail::showSide()
     }
     if (!m_record->evidenceKind.isEmpty())
         m_side->addWidget(wrapped(evidenceWord(m_record->evidenceKind), Face::Second, QFont::DemiBold));
-    if (!m_record->evidenceText.isEmpty())
+    if (!m_record->evidenceText.isEmpty() && m_record->evidenceText != m_record->reason)
         m_side->addWidget(wrapped(m_record->evidenceText, Face::Second, QFont::Normal, Ink::Second));
     if (m_record->evidenceKind.isEmpty() && !isMerchants)
         m_side->addWidget(wrapped(tr("None attached."), Face::Second, QFont::Normal, Ink::Second));
@@ -656,7 +654,7 @@ QString RequestDetail::blockedBy() const
     const RequestHead& head = m_record->head;
     if (!m_session->state().reads())
         return tr("Not connected. This request may be out of date, and approval is unavailable.");
-    if (head.id != m_wanted || (head.mayDecide && !m_balances->isHidden() && m_balances->isLoading())
+    if (head.id != m_wanted || (head.mayDecide && m_balances->isLoading())
         || (isBulk(head.kind) && head.mayDecide && !m_bulk->hasRead(head.id)))
         return tr("The selected request is still loading.");
     if (head.state != RequestState::Pending)
@@ -682,7 +680,7 @@ void RequestDetail::showFooter()
     // Until the request is read again, a second click would send a second decision.
     const bool underWay = (act && !act->isOver()) || m_decided == std::pair(head.id, head.version);
     const bool open = waitsForDecision(head.state);
-    const QString approve = tr("Approve %1", "what is approved, with amount and object").arg(actOn(head));
+    const QString approve = approveText(head);
     m_approve->setText(m_isNarrow ? tr("Approve") : approve);
     m_approve->setAccessibleName(approve);
     for (Button* button : {m_approve, m_sendBack, m_reject}) {

@@ -16,10 +16,6 @@ class FactsList;
 class PostingTable;
 } // namespace tekil::ui
 
-namespace tekil::ui::days {
-class TrialBalanceView;
-}
-
 namespace tekil::ui::evidence {
 class EvidenceView;
 }
@@ -27,6 +23,8 @@ class EvidenceView;
 namespace tekil::ui::actions {
 
 class BulkView;
+class CloseBalances;
+class DryRun;
 class ShapeLabel;
 
 class RequestDetail : public RecordPane {
@@ -73,10 +71,10 @@ private:
     void arrangeColumns();
     void connectParts();
     void answer(const QString& requestId, const Answer& got);
+    void take(RequestRecord record);
     void showRecord();
     void showEffect();
     void showReview();
-    void showTrialBalance();
     void showLink();
     void showSide();
     void showFooter();
@@ -116,10 +114,11 @@ private:
     Label* m_recentTitle;
     FactsList *m_review, *m_recent;
     BulkView* m_bulk;
-    Label* m_balancesTitle;
-    days::TrialBalanceView* m_balances;
+    CloseBalances* m_balances;
     Button* m_edit;
     evidence::EvidenceView* m_found;
+    FactsList* m_summary;
+    DryRun* m_dryRun;
 };
 
 } // namespace tekil::ui::actions
