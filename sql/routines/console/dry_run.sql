@@ -11,16 +11,13 @@ create or replace function tekil.dry_run(kind text, object_id text, amount_minor
     reason_code text, me tekil.operator) returns jsonb
     language plpgsql
     set search_path = pg_catalog
-    set lock_timeout = '300ms'
     set jit = off
 as $$
 declare
     look tekil.action_look;
-    held tekil.action_request;
-    pending_cases bigint[];
-    cases bigint[];
-    operations uuid[];
-    after tekil.observation[];
+    item record;
+    result jsonb;
+    changes jsonb := '[]';
 begin
     if (select k.object from tekil.action_kind k where k.kind = dry_run.kind)
        in ('day', 'limit', 'operator', 'merchant', 'provider', 'webhook', 'channel') then
@@ -33,16 +30,46 @@ begin
         return '{"changesProblem":"unavailable"}';
     elsif jsonb_array_length(look.effect -> 'ends') > tekil.most_tried_operations() then
         return '{"changesProblem":"too_many"}';
+    elsif not look.effect ? 'bulk' then
+        return tekil.try_and_roll_back(kind, look, evidence, reason_code, me, look.effect);
     end if;
-    pending_cases := array(select c.case_id from tekil.reconciliation_case c where c.state = 'open' or c.is_refund_due);
+    -- One item at a time, as engines do, which keeps account locks short.
+    for item in select * from tekil.trial_items(kind, look) loop
+        look := tekil.look_at_action(item.kind, item.operation_id::text, item.amount_minor, '{}');
+        continue when look.code is not null;
+        result := tekil.try_and_roll_back(item.kind, look, '{}', null, me, '{}');
+        if not result ? 'changes' then
+            return result;
+        end if;
+        changes := changes || (result -> 'changes');
+    end loop;
+    return jsonb_build_object('changes', changes);
+end
+$$;
+
+-- The dry run of one action. Its changes leave out the entries that the effect `shown` has.
+create or replace function tekil.try_and_roll_back(kind text, look tekil.action_look, evidence jsonb, reason_code text,
+    me tekil.operator, shown jsonb) returns jsonb
+    language plpgsql
+    set search_path = pg_catalog
+    set lock_timeout = '300ms'
+as $$
+declare
+    pending_cases constant bigint[] := array(
+        select c.case_id from tekil.reconciliation_case c where c.state = 'open' or c.is_refund_due);
+    held tekil.action_request;
+    cases bigint[];
+    operations uuid[];
+    after tekil.observation[];
+begin
     begin
         held := tekil.trial_request(kind, look, evidence, reason_code, me);
-        operations := tekil.try_action(held, look);
+        operations := tekil.try_action(held);
         update tekil.action_request r set state = 'executed' where r.request_id = held.request_id and r.state = 'stale';
         set constraints all immediate; -- holds and suspense cases follow at the commit
         cases := tekil.own_cases(pending_cases);
         operations := tekil.own_operations(operations, cases);
-        after := tekil.observe(operations, cases) || tekil.own_events(operations) || tekil.further_entries(look.effect);
+        after := tekil.observe(operations, cases) || tekil.own_events(operations) || tekil.further_entries(shown);
         raise sqlstate 'TKDRY';
     exception
         when sqlstate 'TKDRY' then
@@ -54,7 +81,7 @@ begin
 end
 $$;
 
--- Whether a dry run would hold accounts for too long: it has too many operations, or a file of over 1,000 lines.
+-- Whether a dry run would take too long: it has too many operations, or a file of over 1,000 lines.
 create or replace function tekil.is_too_large_to_try(kind text, object_id text, evidence jsonb) returns boolean
     language sql stable
     set search_path = pg_catalog
@@ -106,7 +133,7 @@ end
 $$;
 
 -- Executes a request and what engines do afterwards. Returns the operations that it is about.
-create or replace function tekil.try_action(held tekil.action_request, look tekil.action_look) returns uuid[]
+create or replace function tekil.try_action(held tekil.action_request) returns uuid[]
     language plpgsql
     set search_path = pg_catalog
 as $$
@@ -114,19 +141,7 @@ declare
     posted_by constant text := 'request ' || held.request_id;
     operations uuid[] := array[held.operation_id, tekil.uuid_of(held.object_id)];
     started tekil.finish_row;
-    item record;
 begin
-    if held.effect ? 'bulk' then
-        for item in select * from tekil.trial_items(held, look) loop
-            held.kind := item.kind;
-            held.object_id := item.operation_id;
-            held.operation_id := item.payment_id;
-            held.amount_minor := item.amount_minor;
-            held.effect := '{}';
-            operations := operations || tekil.try_action(held, null);
-        end loop;
-        return operations;
-    end if;
     perform tekil.lock_object(held);
     -- The real execution waits for these deadlines.
     update tekil.stored_attempt a set send_before = clock_timestamp()
@@ -150,21 +165,21 @@ end
 $$;
 
 -- The operations that a bulk request would resolve now: those of its preview, or its stored items that are unchanged.
-create or replace function tekil.trial_items(held tekil.action_request, look tekil.action_look)
-    returns table (operation_id uuid, payment_id uuid, kind text, amount_minor bigint)
+create or replace function tekil.trial_items(bulk_kind text, look tekil.action_look)
+    returns table (operation_id uuid, kind text, amount_minor bigint)
     language sql stable
     set search_path = pg_catalog
 as $$
-    select i."paymentId", i."ownerId", i.kind, i."amountMinor"
+    select i."paymentId", i.kind, i."amountMinor"
       from jsonb_to_recordset(look.facts -> 'items')
-           i ("paymentId" uuid, "ownerId" uuid, kind text, "amountMinor" bigint, state text)
+           i ("paymentId" uuid, kind text, "amountMinor" bigint, state text)
      where i.state = 'waiting'
     union
-    select n.operation_id, n.payment_id, n.kind, n.amount_minor
+    select n.operation_id, n.kind, n.amount_minor
       from tekil.action_request r
       join tekil.action_kind k on k.kind = r.kind
       join tekil.action_item i on i.request_id = r.request_id,
            tekil.resolution_items(array[i.operation_id], array[coalesce(i.kind, k.item_kind)], null) n
-     where r.kind = held.kind and r.object_id = held.object_id and n.item_hash = i.item_hash
+     where r.kind = bulk_kind and r.object_id = look.object_id and n.item_hash = i.item_hash
      order by 1
 $$;
