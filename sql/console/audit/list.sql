@@ -1,4 +1,5 @@
 -- A page of the audit log by (at, entry_id), with the request, payment or withdrawal that each entry is about.
+-- A text that begins few invoices is looked up once in their index; otherwise each entry's payment is read.
 select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.object, l.facts::text, l.client_action_id::text,
        coalesce((select jsonb_strip_nulls(jsonb_build_object('requestId', r.request_id, 'kind', r.kind, 'objectId', r.object_id,
                             'amountMinor', r.amount_minor, 'currency', r.currency, 'exponent', r.exponent, 'invoice', r.invoice_id,
@@ -27,13 +28,15 @@ select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.object, l.
    and (l.object like :object or l.object like '% ' || :object::text)
 --@ where text
    and (l.object ilike :text or l.object collate "C" ilike :text or l.actor collate "C" ilike :text or l.act collate "C" ilike :text
-        or exists (select from console.action_request r
-                    where r.request_id = substring(coalesce('request ' || (l.facts ->> 'requestId'), l.object)
-                                                   from '^request ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid
-                      and concat_ws(' ', r.invoice_id, r.object_id, r.about ->> 'reference', r.about ->> 'name') collate "C" ilike :text offset 0)
-        or exists (select from console.payment p
-                    where p.operation_id = substring(l.object from '^payment ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid
-                      and p.invoice_id collate "C" ilike :text offset 0))
+        or coalesce('request ' || (l.facts ->> 'requestId'), l.object) in (
+            select 'request ' || r.request_id from console.action_request r
+             where concat_ws(' ', r.invoice_id, r.object_id, r.about ->> 'reference', r.about ->> 'name') collate "C" ilike :text)
+        or case when not exists (select from console.payment p where p.invoice_id like :invoice_prefix offset 5000)
+                then l.object in (select 'payment ' || p.operation_id from console.payment p
+                                   where p.invoice_id like :invoice_prefix limit 5000)
+                else exists (select from console.payment p
+                              where p.operation_id = substring(l.object from '^payment ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid
+                                and starts_with(p.invoice_id, :invoice) offset 0) end)
 --@ where from
    and l.at >= timestamptz 'epoch' + interval '1 microsecond' * :from_us::bigint
 --@ where until

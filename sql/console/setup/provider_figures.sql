@@ -1,9 +1,8 @@
--- A provider's payments of the last 24 hours: all, Completed and Failed. Then its inbox items and Unknown operations.
--- Each of these is counted up to 10,001.
-select coalesce(sum(i.payments), 0)::bigint, coalesce(sum(i.completed), 0)::bigint, coalesce(sum(i.failed), 0)::bigint,
-       (select count(*) from (select from console.inbox w where w.provider = :name limit 10001) x),
-       (select count(*) from (select from console.inbox w
-                               where w.provider = :name and w.kind in ('payment', 'refund', 'withdrawal') and w.status = 'Unknown'
-                               limit 10001) x)
-  from (select extract(epoch from statement_timestamp())::bigint) n (now),
-       console.insights(array[n.now - 86400], array[n.now + 1], '', '', :name, '') i
+-- A provider's payments of the last 24 hours: all, Completed and Failed. Then its inbox items, and the Unknown operations
+-- among them.
+select p.payments, p.completed, p.failed, w.items, w.unknown
+  from (select coalesce(sum(i.payments), 0)::bigint, coalesce(sum(i.completed), 0)::bigint, coalesce(sum(i.failed), 0)::bigint
+          from (select extract(epoch from statement_timestamp())::bigint) n (now),
+               console.insights(array[n.now - 86400], array[n.now + 1], '', '', :name, '') i) p (payments, completed, failed),
+       (select count(*), count(*) filter (where i.kind in ('payment', 'refund', 'withdrawal') and i.status = 'Unknown')
+          from console.inbox i where i.provider = :name) w (items, unknown)

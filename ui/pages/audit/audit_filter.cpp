@@ -112,7 +112,9 @@ void AuditFilter::applyTo(ListQuery& list) const
         if (!value.isEmpty())
             list.where(name, {{u':' + name, likeEscaped(value).replace(u'*', u'%')}});
     if (!text.isEmpty())
-        list.where(u"text"_s, {{u":text"_s, QString(u'%' + likeEscaped(text) + u'%')}});
+        list.where(u"text"_s, {{u":text"_s, QString(u'%' + likeEscaped(text) + u'%')},
+                               {u":invoice"_s, text},
+                               {u":invoice_prefix"_s, QString(likeEscaped(text) + u'%')}});
     if (fromUs != 0)
         list.where(u"from"_s, {{u":from_us"_s, qint64{fromUs}}});
     if (untilUs != 0)

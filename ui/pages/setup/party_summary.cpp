@@ -17,7 +17,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 constexpr int kListedAccounts = 100; // of a merchant; sql/routines/admin/setup/entries.sql returns one more
-constexpr int kMostCounted = 10'000; // the statements count one more
+constexpr int kMostCounted = 10'000; // of webhooks, merchant_figures.sql counts one more
 
 // The results of PartySummary::queries, and the columns of merchant_figures.sql and provider_figures.sql.
 enum SummaryResult : int { Figures, Webhook, Health = Webhook, Files, Certification };

@@ -116,6 +116,9 @@ private Q_SLOTS:
     void theAuditLogFindsAnInvoiceThatItsRowsShow()
     {
         seedEveryList(*m_console);
+        m_console->sql(
+            "select tekil.write_audit('owner', null, 'tekild', 'payment.override', 'payment ' || operation_id, "
+            "null, '{}') from tekil.payment");
         m_window = m_console->signInAt(u"audit"_s, u"auditor1"_s);
         auto* list = static_cast<ListPage*>(m_window->page());
         const auto rowsWithInvoice = [list] {
@@ -129,7 +132,7 @@ private Q_SLOTS:
             return count;
         };
         const int shown = rowsWithInvoice();
-        QVERIFY(shown >= 3);
+        QVERIFY(shown >= 4);
         list->showFiltered(u"PAID-90"_s);
         QCOMPARE(rowsWithInvoice(), shown);
         QCOMPARE(list->model()->rowCount(), shown);
