@@ -777,6 +777,7 @@ CREATE TABLE correction (
     CONSTRAINT correction_outcome_check CHECK (outcome = ANY (ARRAY['Completed'::text, 'Failed'::text, 'Returned'::text])),
     CONSTRAINT correction_sequence_check CHECK (sequence > 0)
 );
+CREATE TRIGGER insight_changed AFTER INSERT ON correction FOR EACH ROW EXECUTE FUNCTION log_insight_change();
 
 -- ISO 4217 list one; core/base/currency.cpp holds the same rows, and a test holds the two equal.
 CREATE TABLE currency (
@@ -978,7 +979,7 @@ CREATE TABLE desk_take (
     at timestamp with time zone NOT NULL,
     CONSTRAINT desk_take_pkey PRIMARY KEY (kind, object_id),
     CONSTRAINT desk_take_operator_id_fkey FOREIGN KEY (operator_id) REFERENCES operator(operator_id),
-    CONSTRAINT desk_take_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text, 'dispute'::text, 'case'::text, 'request'::text, 'payout'::text, 'file'::text, 'suggestion'::text, 'message'::text])) NOT VALID,
+    CONSTRAINT desk_take_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text, 'dispute'::text, 'case'::text, 'request'::text, 'payout'::text, 'file'::text, 'suggestion'::text, 'message'::text, 'failed_refund'::text, 'referral'::text])) NOT VALID,
     CONSTRAINT desk_take_object_id_check CHECK (length(object_id) >= 1 AND length(object_id) <= 200)
 );
 CREATE INDEX desk_take_operator ON desk_take USING btree (operator_id);
@@ -1210,6 +1211,23 @@ CREATE TABLE flow_rollup (
     CONSTRAINT flow_rollup_pkey PRIMARY KEY (path, width, bucket, provider_id)
 ) WITH (fillfactor=90);
 
+CREATE TABLE follow_up (
+    follow_up_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    kind text NOT NULL,
+    payment_id uuid NOT NULL,
+    refund_id uuid,
+    opened_at timestamp with time zone NOT NULL,
+    -- When the refund was repeated, or an operator dismissed the item.
+    closed_at timestamp with time zone,
+    CONSTRAINT follow_up_pkey PRIMARY KEY (follow_up_id),
+    CONSTRAINT follow_up_check CHECK ((kind = 'failed_refund'::text) = (refund_id IS NOT NULL)),
+    CONSTRAINT follow_up_kind_check CHECK (kind = ANY (ARRAY['failed_refund'::text, 'referral'::text]))
+);
+CREATE INDEX follow_up_open ON follow_up USING btree (payment_id) WHERE closed_at IS NULL;
+CREATE TRIGGER notify_consoles AFTER INSERT OR UPDATE ON follow_up FOR EACH ROW EXECUTE FUNCTION notify_consoles('work');
+CREATE UNIQUE INDEX follow_up_referral ON follow_up USING btree (payment_id) WHERE kind = 'referral'::text AND closed_at IS NULL;
+CREATE UNIQUE INDEX follow_up_refund ON follow_up USING btree (refund_id);
+
 CREATE TABLE holiday (
     day date NOT NULL,
     is_half boolean NOT NULL DEFAULT false,
@@ -1298,6 +1316,14 @@ CREATE TABLE insight_change (
     CONSTRAINT insight_change_pkey PRIMARY KEY (change_id)
 ) WITH (autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=5000);
 CREATE INDEX insight_change_created ON insight_change USING btree (created_at);
+
+CREATE TABLE insight_correction (
+    operation_id uuid NOT NULL,
+    outcome text NOT NULL,
+    code text,
+    amount_minor bigint NOT NULL,
+    CONSTRAINT insight_correction_pkey PRIMARY KEY (operation_id)
+);
 
 CREATE TABLE insight_decline (
     width integer NOT NULL,
@@ -2540,6 +2566,8 @@ CREATE INDEX refund_reference ON refund USING btree (provider_reference) WHERE p
 CREATE TRIGGER failed AFTER UPDATE OF status ON refund FOR EACH ROW WHEN (new.status = 'Failed'::text AND old.status <> 'Failed'::text) EXECUTE FUNCTION follow_failed_refund();
 CREATE TRIGGER metadata_added AFTER INSERT ON refund FOR EACH ROW WHEN (new.metadata IS NOT NULL) EXECUTE FUNCTION index_metadata('refund');
 CREATE TRIGGER metadata_changed AFTER UPDATE OF metadata, created_at ON refund FOR EACH ROW WHEN (COALESCE(old.metadata, new.metadata) IS NOT NULL) EXECUTE FUNCTION index_metadata('refund');
+CREATE TRIGGER needs_follow_up AFTER UPDATE OF status, reversed_at ON refund FOR EACH ROW WHEN (new.charge_reference IS NULL AND (new.status = 'Failed'::text AND old.status <> 'Failed'::text OR new.reversed_at IS NOT NULL AND old.reversed_at IS NULL)) EXECUTE FUNCTION open_refund_follow_up();
+CREATE TRIGGER repeats_failed AFTER INSERT ON refund FOR EACH ROW WHEN (new.charge_reference IS NULL AND new.status <> 'Failed'::text) EXECUTE FUNCTION close_repeated_refund();
 CREATE UNIQUE INDEX refund_extra_charge ON refund USING btree (operation_id, charge_reference) WHERE charge_reference IS NOT NULL AND status <> 'Failed'::text AND reversed_at IS NULL;
 CREATE UNIQUE INDEX refund_key ON refund USING btree (merchant_id, merchant_key) WHERE NOT key_reused;
 
@@ -3646,6 +3674,15 @@ CREATE TYPE movement AS (
     refund_id uuid,
     reference text,
     line_id bigint
+);
+
+CREATE TYPE observation AS (
+    object text,
+    id text,
+    name text,
+    field text,
+    value text,
+    currency text
 );
 
 CREATE TYPE payout_fit AS (

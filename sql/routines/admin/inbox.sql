@@ -38,7 +38,13 @@ select k.kind, t.object_id, null::uuid, t.payment_id, t.status, t.opened_at,
        case when t.cause like 'resolve\_many%' and t.currency is not null then console.unresolved_minor(t.object_id::uuid) else t.amount_minor end,
        t.currency, t.provider_id, t.merchant_id, t.reference, null::text, t.cause
   from unnest('{case,request,payout,file,suggestion,message}'::text[]) k (kind) -- a filter by kind skips the others
- cross join lateral console.waiting_tasks(k.kind) t;
+ cross join lateral console.waiting_tasks(k.kind) t
+union all
+select k.kind, u.follow_up_id::text, null::uuid, u.payment_id, 'open', u.opened_at,
+       coalesce(u.refund_minor, p.amount_minor), p.currency, p.provider_id, p.merchant_id, p.invoice_id, null::text, u.kind
+  from unnest('{failed_refund,referral}'::text[]) k (kind)
+ cross join lateral (select * from tekil.open_follow_up x where x.kind = k.kind offset 0) u
+ cross join lateral (select * from tekil.payment x where x.operation_id = u.payment_id offset 0) p;
 
 -- The payouts of which nothing has arrived, each with its last day, and the time from which an open case stands for it.
 create or replace view tekil.missing_payout as
@@ -144,6 +150,10 @@ begin
     if known is null or problem is not null then
         return tekil.answer(case when known is null then 'no_such_object' else problem end);
     end if;
+    if note.kind in ('failed_refund', 'referral') then -- their panel is the payment's
+        return tekil.note(me, 'payment', (select u.payment_id::text from tekil.follow_up u
+                                           where u.follow_up_id = known::bigint), note.note);
+    end if;
     insert into tekil.desk_note (kind, object_id, note, operator_id, at)
     values (note.kind, known, note.note, me.operator_id, clock_timestamp());
     return tekil.answer('done');
@@ -173,6 +183,7 @@ begin
                               where u.state = 'parked' and u.operation_id = tekil.uuid_of(substring(desk_object.object_id from ':(.{36})'))
                                 and u.stage || ':' || u.message_id = desk_object.object_id limit 1)
         when 'handover' then 'shift'
+        else (select u.follow_up_id::text from tekil.follow_up u where u.follow_up_id = number and u.kind = desk_object.kind)
         end;
 end
 $$;
@@ -196,20 +207,21 @@ declare
     refused jsonb := '{}';
     facts jsonb := '{}';
 begin
-    if coalesce(act not in ('take', 'hand_over', 'note', 'ask_now'), true) or coalesce(cardinality(ids), 0) not between 1 and 1000 then
+    if coalesce(act not in ('take', 'hand_over', 'note', 'ask_now', 'dismiss'), true) or coalesce(cardinality(ids), 0) not between 1 and 1000 then
         return tekil.answer('change_invalid');
     end if;
     -- In one order, as everybody locks them.
-    for id in select x.id from unnest(ids) x (id) where x.id is not null group by x.id order by regexp_replace(x.id, '^[a-z]+/', ''), x.id loop
-        kind := coalesce(substring(id from '^([a-z]+)/'), case when tekil.desk_object('payment', id) is not null then 'payment'
+    for id in select x.id from unnest(ids) x (id) where x.id is not null group by x.id order by regexp_replace(x.id, '^[a-z_]+/', ''), x.id loop
+        kind := coalesce(substring(id from '^([a-z_]+)/'), case when tekil.desk_object('payment', id) is not null then 'payment'
                                                                when tekil.desk_object('withdrawal', id) is not null then 'withdrawal'
                                                                when tekil.desk_object('refund', id) is not null then 'refund'
                                                                when tekil.desk_object('dispute', id) is not null then 'dispute'
                                                                else 'payment' end);
-        id := regexp_replace(id, '^[a-z]+/', '');
+        id := regexp_replace(id, '^[a-z_]+/', '');
         one := case act when 'take' then tekil.take(me, kind, id)
                         when 'hand_over' then tekil.hand_over(me, kind, id, words)
                         when 'note' then tekil.note(me, kind, id, words)
+                        when 'dismiss' then tekil.dismiss(me, kind, id, words)
                         else tekil.ask_payment(me, id, moment) end;
         code := one ->> 'code';
         perform tekil.write_audit('person', my_oid, session_user::text, 'desk.' || act, left(kind || ' ' || id, 200), client_action_id,

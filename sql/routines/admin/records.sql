@@ -12,6 +12,8 @@ declare
     disputes record;
     has_extra boolean;
     corrected tekil.correction;
+    failed_refund_minor constant bigint := (
+        select sum(u.refund_minor) from tekil.open_follow_up u where u.payment_id = paid.operation_id);
 begin
     select * into cost from tekil.payment_cost(paid);
     select count(*) > 0 as is_open, coalesce(sum(d.taken_minor), 0) as taken_minor, min(d.evidence_due_at) as due_at into disputes
@@ -27,6 +29,7 @@ begin
         'amount_minor', case when paid.completed_at is null then paid.amount_minor else coalesce(corrected.amount_minor, cost.charged_minor) end,
         'is_disputed', disputes.is_open, 'disputed_minor', least(disputes.taken_minor, cost.charged_back_minor),
         'evidence_due_us', (extract(epoch from disputes.due_at) * 1000000)::bigint,
+        'failed_refund_minor', least(coalesce(failed_refund_minor, 0), cost.refundable_minor),
         'shown_status', case
             when corrected.outcome <> paid.status then 'Corrected' || corrected.outcome
             when has_extra and status in ('Canceled', 'Failed') then status || 'ButCharged'
@@ -35,6 +38,7 @@ begin
             when status <> 'Completed' then status
             when disputes.is_open then 'Disputed'
             when cost.charged_back_minor > 0 then 'ChargedBack'
+            when failed_refund_minor > 0 and cost.refundable_minor > 0 then 'RefundFailed'
             when cost.refunded_minor > 0 and cost.refunded_minor < cost.charged_minor then 'PartlyRefunded'
             when cost.refunded_minor > 0 then 'Refunded'
             when cost.adjusted_minor <> 0 then 'Adjusted'

@@ -73,7 +73,8 @@ as $$
 #variable_conflict use_column
 begin
     return query
-    select w.kind, w.object_id, case w.kind when 'refund' then w.payment_id::text else w.object_id end, w.opened_at, null::timestamptz,
+    select w.kind, w.object_id, case when w.kind in ('refund', 'failed_refund', 'referral') then w.payment_id::text else w.object_id end,
+           w.opened_at, null::timestamptz,
            w.status, case when w.kind in ('case', 'request') then w.cause else w.reference end,
            case w.kind when 'case' then jsonb_build_object('caseId', w.object_id::bigint) end, w.amount_minor, w.currency, w.kind, w.object_id
       from tekil.waiting_item w
@@ -129,9 +130,13 @@ end
 $$;
 grant execute on function console.handover(timestamptz) to tekil_support, tekil_auditor, tekil_admin;
 
--- Notes on the desk, masked for support.
+-- Notes on the desk. Support reads only its own, and the answers that ended referrals.
 create view console.note as
-select n.note_id, n.kind, n.object_id, case when console.reads_customers() then n.note end as note, o.login as written_by,
+select n.note_id, n.kind, n.object_id,
+       case when console.reads_customers() or o.login = session_user
+                 or (n.object_id, n.at) in (select u.payment_id::text, u.closed_at from tekil.follow_up u
+                                             where u.kind = 'referral' and u.closed_at is not null)
+            then n.note end as note, o.login as written_by,
        (extract(epoch from n.at) * 1000000)::bigint as at_us, n.at
   from tekil.desk_note n join tekil.operator o on o.operator_id = n.operator_id;
 grant select on console.note to tekil_support, tekil_auditor, tekil_admin;
@@ -154,8 +159,25 @@ end
 $$;
 grant execute on function console.note(uuid, text, text, text) to tekil_operations;
 
--- One act of a person on up to 1,000 payments: take, hand_over (the words: to whom; null gives back), note (the words) or
--- ask_now. One id, one answer: the facts say how many were done, and why the others were not.
+-- Adds a note to a payment and puts the payment in operations' inbox.
+create function console.refer(client_action_id uuid, payment_id text, note text) returns jsonb
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+declare
+    answer jsonb := tekil.begin_act(client_action_id, 'desk.refer', jsonb_build_array(payment_id, note));
+begin
+    if answer is null then
+        answer := tekil.refer(tekil.caller(), payment_id, note);
+        perform tekil.end_act(client_action_id, 'desk.refer', concat('payment ', payment_id), answer, '{}');
+    end if;
+    return answer;
+end
+$$;
+grant execute on function console.refer(uuid, text, text) to tekil_support;
+
+-- One act of a person on up to 1,000 payments: take, hand_over (the words: to whom; null gives back), note (the words),
+-- dismiss (the words: why) or ask_now. One id, one answer: the facts say how many were done, and why the others were not.
 create function console.work_on_payments(client_action_id uuid, act text, ids text[], words text) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog

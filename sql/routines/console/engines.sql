@@ -17,7 +17,7 @@ grant select on console.engine_instance to tekil_support, tekil_auditor, tekil_a
 
 -- Who moves the money, and how each one's settlement files are read.
 create view console.provider as
-select v.provider_id, v.name, v.settlement_profile from tekil.provider v;
+select v.provider_id, v.name, v.settlement_profile, v.can_inquiry from tekil.provider v;
 grant select on console.provider to tekil_support, tekil_auditor, tekil_admin;
 
 -- Each provider as the running engines see it: 'responding', 'idle' (none has called it), 'disabled', or why a circuit breaker

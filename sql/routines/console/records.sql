@@ -64,8 +64,9 @@ select x.kind, x.record_id, x.payment_id, x.status, x.shown_status, x.amount_min
   left join tekil.provider v on v.provider_id = x.provider_id;
 grant select on console.record to tekil_support, tekil_auditor, tekil_admin;
 
--- A row of console.record with what only the record itself shows, or null. next_action is approval, inquiry, contact_provider, transit,
--- provider, customer, capture, refund_extra or submit_evidence. invoice_payment is the later payment that now holds a failed one's invoice.
+-- A row of console.record with what only the record itself shows, or null. next_action is approval, confirm_match, mark_executed,
+-- mark_not_executed, check_line, inquiry, wait_for_file, contact_provider, transit, provider, customer, capture, refund_extra, refund_again or
+-- submit_evidence. `actions` is console.record_actions. invoice_payment is the later payment that now holds a failed one's invoice.
 create function console.record_of(id uuid) returns jsonb
     language plpgsql stable security definer
     set search_path = pg_catalog
@@ -76,6 +77,9 @@ declare
     r console.record;
     waiting console.inbox;
     more jsonb := '{}';
+    evidence jsonb;
+    actions jsonb;
+    lead jsonb;
 begin
     select * into r from console.record x where x.record_id = id;
     if not found then
@@ -95,7 +99,11 @@ begin
     elsif r.kind = 'dispute' then
         select jsonb_build_object('dispute', to_jsonb(d)) into more from console.dispute d where d.dispute_id = id;
     end if;
+    evidence := case when r.kind in ('payment', 'refund', 'withdrawal') then console.outcome_evidence(id) end;
+    actions := console.record_actions(to_jsonb(r) || more, evidence);
+    lead := jsonb_path_query_first(actions, '$[*] ? (exists (@.step)).step');
     return to_jsonb(r) || more || jsonb_build_object(
+        'actions', actions,
         'revision', console.revision(id),
         'explanation', coalesce((select jsonb_build_object('last_decline_code', s.last_decline_code, 'instalments', s.instalments)
                                    from tekil.staged_payment s where s.payment_id = id), '{}')
@@ -106,13 +114,19 @@ begin
                            from tekil.pending_operation n where r.status = 'Unknown' and n.id = r.record_id), '{}'),
         'outcome_source', case when r.kind = 'transfer' then 'engine' else tekil.outcome_source(id) end,
         'open_kind', (select k.kind from tekil.idempotency_record k where r.status = 'Unknown' and k.operation_id = tekil.open_step(id)),
-        'evidence', case when r.kind in ('payment', 'refund', 'withdrawal') then console.outcome_evidence(id) end,
+        'evidence', evidence,
         'outcomes', case when r.status = 'Unknown' then console.fitting_outcomes(id) end,
         'waiting', case when waiting.item_id is not null then to_jsonb(waiting) end,
         'next_action', case
             when waiting.details ->> 'request_id' is not null or r.shown_status = 'AwaitingApproval' then 'approval'
             when r.status = 'Unknown' and waiting.item_id is null then 'transit'
-            when r.status = 'Unknown' then case when (waiting.details -> 'can_ask')::boolean then 'inquiry' else 'contact_provider' end
+            when lead is not null then lead #>> '{}'
+            when r.status = 'Unknown' and evidence @? '$[*] ? (@.source == "suggested_match")' then 'check_line'
+            when r.status = 'Unknown' and (waiting.details -> 'can_ask')::boolean then 'inquiry'
+            when r.status = 'Unknown' and waiting.opened_at > statement_timestamp() - interval '24 hours' and 'wait_for_file' = (
+                select console.steps_without_evidence() ->> v.provider_id::text from tekil.provider v where v.name = r.provider)
+                then 'wait_for_file'
+            when r.status = 'Unknown' then 'contact_provider'
             when r.status = 'Processing' then 'provider'
             when r.status = 'AwaitingCustomer' then 'customer'
             when r.status = 'Authorized' then 'capture'
