@@ -14,7 +14,7 @@ UI = "tekil_room(tekil_widgets ui/widgets tekil_base)\ntekil_room(tekil_shell ui
 BEASTS = {"core/http/b%d.cpp" % i: "#include <boost/beast/http.hpp>\n" for i in range(7)}
 
 CATALOG = "core/reconciliation/readers/common/reason_catalog.h"
-SENTENCES = "ui/pages/books/reconciliation/files/reason_sentences.cpp"
+SENTENCES = "ui/records/files/reason_sentences.cpp"
 TURKISH = "resources/translations/tekil_tr.ts"
 MESSAGE = "<TS><message><source>%s</source><translation%s>%s</translation></message></TS>"
 LEDGER, BOOKS = "sql/routines/ledger/a.sql", "sql/routines/books/b.sql"

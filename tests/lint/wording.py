@@ -5,7 +5,7 @@ from xml.etree import ElementTree
 from tree import exists, finish, line_of, read
 
 CATALOG = "core/reconciliation/readers/common/reason_catalog.h"
-SENTENCES = "ui/pages/books/reconciliation/files/reason_sentences.cpp"
+SENTENCES = "ui/records/files/reason_sentences.cpp"
 TURKISH = "resources/translations/tekil_tr.ts"
 ENTRY = re.compile(r'\{"(\w+)",\s*(?:QT_TRANSLATE_NOOP\(\s*"Reasons",\s*)?((?:"(?:\\.|[^"\\])*"\s*)+)')
 # Phrases that docs/glossary.md has a standard term for, and that have no other use in the console.

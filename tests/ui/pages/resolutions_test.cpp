@@ -2,9 +2,9 @@
 #include "tests/support/settlement_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
-#include "ui/pages/books/reconciliation/cases/case_detail.h"
 #include "ui/pages/inbox/approvals/request_detail.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/cases/case_detail.h"
 #include "ui/records/evidence/evidence_view.h"
 
 #include <QComboBox>

@@ -1,5 +1,5 @@
 // Every reason that a settlement file, row or profile can be given. Codes are stored: never rename one or change its
-// arguments. The console has its own sentence for each, in ui/pages/books/reconciliation/files/reason_sentences.cpp.
+// arguments. The console has its own sentence for each, in ui/records/files/reason_sentences.cpp.
 #pragma once
 
 #include <array>

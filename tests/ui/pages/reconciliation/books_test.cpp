@@ -4,7 +4,7 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "ui/pages/books/reconciliation/cases/cases_panel.h"
-#include "ui/pages/books/reconciliation/files/files_panel.h"
+#include "ui/pages/books/reconciliation/files_panel.h"
 #include "ui/pages/transactions/disputes_page.h"
 #include "ui/records/actions/dispute_fields.h"
 

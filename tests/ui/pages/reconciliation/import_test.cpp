@@ -6,7 +6,7 @@
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
 #include "tests/ui/pages/reconciliation/import_report.h"
-#include "ui/pages/books/reconciliation/files/files_panel.h"
+#include "ui/pages/books/reconciliation/files_panel.h"
 #include "ui/pages/books/reconciliation/imports/import_panel.h"
 #include "ui/pages/books/reconciliation/profiles/profile_dialog.h"
 #include "ui/pages/books/reconciliation/profiles/profile_text.h"

@@ -1,7 +1,7 @@
 // The console translates the engine's settlement errors by code. tests/lint/wording.py checks that it knows every code.
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
-#include "ui/pages/books/reconciliation/files/stored_reason.h"
+#include "ui/records/files/stored_reason.h"
 #include "ui/shell/appearance.h"
 
 #include <QDir>

@@ -1,7 +1,7 @@
 // The Export button of lists: content, masking, the audit entry, cancellation and failures.
 #include "tests/ui/pages/reports/export_fixture.h"
 #include "ui/pages/accounts/account_detail.h"
-#include "ui/pages/books/reconciliation/files/file_detail.h"
+#include "ui/records/files/file_detail.h"
 #include "ui/toolkit/lists/list_page.h"
 #include "ui/toolkit/widgets/text/csv.h"
 

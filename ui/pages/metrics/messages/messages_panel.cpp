@@ -1,7 +1,7 @@
 #include "ui/pages/metrics/messages/messages_panel.h"
 
-#include "ui/pages/metrics/messages/message_dialogs.h"
-#include "ui/pages/metrics/messages/message_filter.h"
+#include "ui/records/messages/message_dialogs.h"
+#include "ui/records/messages/message_filter.h"
 #include "ui/toolkit/widgets/text/format.h"
 
 namespace tekil::ui::messages {

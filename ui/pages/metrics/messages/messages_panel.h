@@ -1,9 +1,9 @@
 // One tab of the Messages page: the parked or the waiting messages, with their actions.
 #pragma once
 
-#include "ui/pages/metrics/messages/message_actions.h"
-#include "ui/pages/metrics/messages/message_detail.h"
-#include "ui/pages/metrics/messages/message_source.h"
+#include "ui/records/messages/message_actions.h"
+#include "ui/records/messages/message_detail.h"
+#include "ui/records/messages/message_source.h"
 #include "ui/toolkit/lists/list_page.h"
 
 namespace tekil::ui::messages {

@@ -3,7 +3,7 @@
 
 #include "sql_console.h"
 #include "ui/pages/books/reconciliation/cases/case_filter.h"
-#include "ui/pages/books/reconciliation/cases/case_words.h"
+#include "ui/records/cases/case_words.h"
 #include "ui/records/payments/desk_standing.h"
 
 #include <QCoreApplication>

@@ -4,8 +4,8 @@
 #include "core/base/clock.h"
 #include "sql_console.h"
 #include "ui/pages/books/reconciliation/cases/case_filter.h"
-#include "ui/pages/books/reconciliation/cases/case_words.h"
-#include "ui/pages/books/reconciliation/requests.h"
+#include "ui/records/cases/case_requests.h"
+#include "ui/records/cases/case_words.h"
 
 #include <QBoxLayout>
 

@@ -1,9 +1,9 @@
 // The tab "Cases": what contradicts the books, the oldest first, and the work on it.
 #pragma once
 
-#include "ui/pages/books/reconciliation/cases/case_detail.h"
 #include "ui/pages/books/reconciliation/cases/case_source.h"
 #include "ui/records/assignments/work_page.h"
+#include "ui/records/cases/case_detail.h"
 
 #include <QTimer>
 

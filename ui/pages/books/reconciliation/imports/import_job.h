@@ -1,7 +1,7 @@
 // What an engine does with a file that a person brought: looking at it, and importing it.
 #pragma once
 
-#include "ui/pages/books/reconciliation/files/stored_reason.h"
+#include "ui/records/files/stored_reason.h"
 #include "ui/toolkit/db/acts.h"
 #include "ui/toolkit/db/session.h"
 

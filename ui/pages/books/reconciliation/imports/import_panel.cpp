@@ -2,10 +2,10 @@
 #include "ui/pages/books/reconciliation/imports/import_panel.h"
 
 #include "sql_console.h"
-#include "ui/pages/books/reconciliation/files/file_words.h"
-#include "ui/pages/books/reconciliation/files/stored_reason.h"
 #include "ui/pages/books/reconciliation/imports/preview_pane.h"
 #include "ui/pages/books/reconciliation/mapping/mapping_dialog.h"
+#include "ui/records/files/file_words.h"
+#include "ui/records/files/stored_reason.h"
 #include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/lists/scope_chips.h"
 #include "ui/toolkit/texts/act_words.h"

@@ -1,8 +1,8 @@
 // At most some hundred rows, which come at once.
 #include "ui/pages/books/reconciliation/imports/preview_model.h"
 
-#include "ui/pages/books/reconciliation/files/file_words.h"
-#include "ui/pages/books/reconciliation/files/stored_reason.h"
+#include "ui/records/files/file_words.h"
+#include "ui/records/files/stored_reason.h"
 
 #include <QCoreApplication>
 

@@ -1,7 +1,7 @@
 // The first records of a file that is only looked at: as they are read, beside how they stand in it.
 #pragma once
 
-#include "ui/pages/books/reconciliation/files/file_record.h"
+#include "ui/records/files/file_record.h"
 
 namespace tekil::ui::reconciliation {
 

@@ -1,8 +1,8 @@
 // The same block as of an imported file, so that both say the same of the same.
 #include "ui/pages/books/reconciliation/imports/preview_pane.h"
 
-#include "ui/pages/books/reconciliation/files/file_words.h"
-#include "ui/pages/books/reconciliation/files/proof_block.h"
+#include "ui/records/files/file_words.h"
+#include "ui/records/files/proof_block.h"
 
 #include <QScrollArea>
 #include <QVBoxLayout>

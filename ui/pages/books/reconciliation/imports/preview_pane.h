@@ -1,7 +1,7 @@
 // The proof of a file that is only looked at, beside its first records.
 #pragma once
 
-#include "ui/pages/books/reconciliation/files/file_record.h"
+#include "ui/records/files/file_record.h"
 #include "ui/toolkit/lists/record_pane.h"
 
 namespace tekil::ui {

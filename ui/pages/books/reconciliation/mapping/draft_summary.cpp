@@ -1,7 +1,7 @@
 #include "ui/pages/books/reconciliation/mapping/draft_summary.h"
 
-#include "ui/pages/books/reconciliation/files/file_words.h"
-#include "ui/pages/books/reconciliation/files/stored_reason.h"
+#include "ui/records/files/file_words.h"
+#include "ui/records/files/stored_reason.h"
 #include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>

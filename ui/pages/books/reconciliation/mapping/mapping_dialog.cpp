@@ -1,6 +1,5 @@
 #include "ui/pages/books/reconciliation/mapping/mapping_dialog.h"
 
-#include "ui/pages/books/reconciliation/files/stored_reason.h"
 #include "ui/pages/books/reconciliation/mapping/draft_summary.h"
 #include "ui/pages/books/reconciliation/mapping/formats_panel.h"
 #include "ui/pages/books/reconciliation/mapping/job_runner.h"
@@ -9,6 +8,7 @@
 #include "ui/pages/books/reconciliation/mapping/toml_writer.h"
 #include "ui/pages/books/reconciliation/mapping/values_panel.h"
 #include "ui/pages/books/reconciliation/profiles/profile_record.h"
+#include "ui/records/files/stored_reason.h"
 #include "ui/shell/reading_order.h"
 
 #include <QBoxLayout>

@@ -1,7 +1,7 @@
 // How one source writes its settlement files: shipped with the engine, or a house's own.
 #pragma once
 
-#include "ui/pages/books/reconciliation/files/stored_reason.h"
+#include "ui/records/files/stored_reason.h"
 #include "ui/toolkit/db/acts.h"
 #include "ui/toolkit/db/keyset_model.h"
 #include "ui/toolkit/db/session.h"

@@ -1,9 +1,9 @@
 // Nothing of a proposal counts until it is confirmed; what is refused is never proposed again.
 #include "ui/pages/books/reconciliation/proposals/proposals_panel.h"
 
-#include "ui/pages/books/reconciliation/cases/case_words.h"
-#include "ui/pages/books/reconciliation/requests.h"
 #include "ui/records/assignments/work_dialogs.h"
+#include "ui/records/cases/case_requests.h"
+#include "ui/records/cases/case_words.h"
 #include "ui/toolkit/db/short_list_source.h"
 #include "ui/toolkit/widgets/tables/change_table.h"
 #include "ui/toolkit/widgets/text/format.h"

@@ -1,7 +1,7 @@
 // The tab "Proposals": matches that nobody has confirmed yet. One person refuses, two confirm.
 #pragma once
 
-#include "ui/pages/books/reconciliation/proposals/proposal_record.h"
+#include "ui/records/suggestions/proposal_record.h"
 #include "ui/toolkit/lists/list_page.h"
 #include "ui/toolkit/lists/record_pane.h"
 

@@ -1,0 +1,187 @@
+// What could end a case is asked of the database with each reading; nothing here knows the rules.
+#include "ui/records/cases/case_detail.h"
+
+#include "ui/records/actions/action_words.h"
+#include "ui/records/cases/case_words.h"
+#include "ui/records/operation/revision_text.h"
+#include "ui/records/payments/notes_block.h"
+#include "ui/records/transfers/record_link.h"
+#include "ui/toolkit/widgets/text/format.h"
+
+#include <QJsonDocument>
+
+#include <algorithm>
+
+namespace tekil::ui::reconciliation {
+
+using namespace Qt::Literals::StringLiterals;
+
+CaseDetail::CaseDetail(Session* session)
+    : RecordInspector(session), m_whatToDo(new Label({}, Face::Body)),
+      m_outcome(new Label({}, Face::Body, QFont::Medium)), m_toldTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_told(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_differences(new ChangeTable),
+      m_notes(new payments::NotesBlock)
+{
+    QStringList requests;
+    for (const actions::ActionKind& kind : actions::actionKinds())
+        requests << kind.code;
+    arrange(stacked({m_evidence, m_whatToDo, m_outcome, m_differences, m_toldTitle, m_told, m_notes}), requests);
+    for (const QString& link : {u"payment"_s, u"account"_s, u"file"_s, u"request"_s})
+        acts()->add(link, {}, {}, link == u"payment");
+    connect(m_evidence, &evidence::EvidenceView::recordWanted, this, &DetailView::recordWanted);
+    connect(session, &Session::stateChanged, this, &CaseDetail::showActs);
+    retranslate();
+}
+
+void CaseDetail::received(const Answer& got)
+{
+    std::optional<CaseRecord> read = caseOf(got);
+    if (!read) {
+        m_record.reset();
+        return showNotice(tr("Case not found."), recordId());
+    }
+    m_evidence->setEvidence(QJsonDocument::fromJson(got.rows.front().front().text(26).toUtf8()).array());
+    if (m_record == read)
+        return showBody(); // a reading before may have failed
+    m_record = std::move(read);
+    showRecord();
+    Q_EMIT changed();
+}
+
+QString CaseDetail::standingNote() const
+{
+    const CaseRecord& found = *m_record;
+    if (!found.isOpen)
+        return formatter().full(found.resolvedUs);
+    const std::int64_t now = isCurrent(this) ? session()->serverNowUs() : session()->dataAsOfUs();
+    const QString due = found.isOverdue ? tr("was due %1", "a day") : tr("due %1", "a day");
+    return tr("for %1", "how long").arg(formatter().age(now - found.openedUs)) + u" · "_s
+           + due.arg(dayWord(found.dueOn));
+}
+
+QString CaseDetail::outcomeText() const
+{
+    QStringList lines;
+    for (const payments::ExtraCharge& charge : m_record->extraCharges)
+        lines << payments::extraChargeText(charge);
+    for (const CaseResolution& resolution : m_record->resolutions)
+        lines << resolutionLine(resolution);
+    if (!m_record->isOpen && m_record->resolutions.isEmpty())
+        lines << tr("Resolved automatically: later provider data, or the resolution of another case, explained it.");
+    return lines.join(u"\n\n"_s);
+}
+
+void CaseDetail::tick()
+{
+    if (m_record)
+        head()->setAge(standingNote());
+}
+
+void CaseDetail::showRecord()
+{
+    showBody();
+    const CaseRecord& found = *m_record;
+    const CaseWords words = caseWords(found.kind);
+    const StateWord standing = found.isRefundDue ? refundDueWord()
+                               : !found.isOpen   ? StateWord{Shape::Finalized, tr("Resolved"), {}}
+                               : found.isOverdue ? StateWord{Shape::Warning, tr("Overdue"), {}}
+                                                 : StateWord{Shape::Waiting, tr("Open"), {}};
+    QStringList about{tr("Case %1").arg(found.id)};
+    if (!found.invoice.isEmpty())
+        about << tr("invoice %1").arg(found.invoice) << found.merchant;
+    if (!found.withdrawalReference.isEmpty())
+        about << tr("withdrawal %1").arg(found.withdrawalReference) << found.merchant;
+    if (!found.provider.isEmpty())
+        about << found.provider;
+    head()->setHead({standing, standingNote(), words.sentence, about.join(u" · "_s), found.atRisk});
+    showPending({});
+    if (const auto& request = found.request)
+        showPending(tr("A request is pending approval."),
+                    tr("%1, by %2", "what was asked for, who").arg(actions::kindWord(request->kind), request->maker),
+                    request->id);
+    m_whatToDo->setText(revisionText(found.revision, found.isOpen || found.isRefundDue ? words.whatToDo : QString()));
+    m_whatToDo->setVisible(!m_whatToDo->text().isEmpty());
+    m_outcome->setText(outcomeText());
+    m_outcome->setVisible(!m_outcome->text().isEmpty());
+    const QVector<ChangeRow> differences = differencesOf(found);
+    m_differences->setSteps({tr("Tekil"), found.provider.isEmpty() ? tr("Provider") : found.provider});
+    m_differences->setRows(differences);
+    m_differences->setVisible(!differences.isEmpty());
+    QStringList reports;
+    for (const CaseFact& fact : found.facts)
+        reports << factLine(fact, found);
+    m_told->setText(reports.join(u'\n'));
+    m_toldTitle->setText(ownAccount() == 0 ? tr("Provider reports") : tr("Postings"));
+    m_toldTitle->setVisible(!found.facts.isEmpty());
+    m_notes->setNotes(found.notes);
+    showActs();
+}
+
+qint64 CaseDetail::ownAccount() const
+{
+    if (!m_record || m_record->facts.isEmpty() || (m_record->kind != u"debt"_s && m_record->kind != u"suspense"_s))
+        return 0;
+    return m_record->facts.front().facts.value(u"accountId"_s).toInteger();
+}
+
+qint64 CaseDetail::tellingFile() const
+{
+    if (m_record)
+        for (auto fact = m_record->facts.rbegin(); fact != m_record->facts.rend(); ++fact)
+            if (const qint64 file = fact->facts.value(u"fileId"_s).toInteger(); file > 0)
+                return file;
+    return 0;
+}
+
+void CaseDetail::showActs()
+{
+    if (!m_record)
+        return;
+    const QString blocked = obstacle(m_record->request.has_value());
+    bool any = false;
+    for (const actions::ActionKind& kind : actions::actionKinds()) {
+        const QString& act = kind.code;
+        const bool fits = std::any_of(m_record->ends.begin(), m_record->ends.end(),
+                                      [&](const CaseEnd& end) { return end.act == act; });
+        any = any || fits;
+        acts()->setOffered(act, fits);
+        acts()->button(act)->setText(kind.text({.caseKind = m_record->kind}).caseButton);
+        acts()->setAllowed(act, blocked.isEmpty());
+    }
+    acts()->button(u"payment"_s)->setText(transfers::openLinkText(m_record->operationId));
+    acts()->setOffered(u"payment"_s, !m_record->paymentState.isEmpty());
+    acts()->setOffered(u"account"_s, ownAccount() != 0);
+    acts()->setOffered(u"file"_s, tellingFile() != 0);
+    acts()->setOffered(u"request"_s, !m_record->resolutions.isEmpty());
+    acts()->setReason(any ? blocked : QString());
+}
+
+void CaseDetail::act(const QString& id)
+{
+    if (!m_record)
+        return;
+    if (id == u"payment"_s)
+        return Q_EMIT recordWanted(u"record"_s, m_record->operationId);
+    if (id == u"account"_s)
+        return Q_EMIT recordWanted(u"accounts"_s, QString::number(ownAccount()));
+    if (id == u"file"_s)
+        return Q_EMIT recordWanted(u"reconciliation"_s, u"file/%1"_s.arg(tellingFile()));
+    if (id == u"request"_s)
+        return Q_EMIT recordWanted(u"approvals"_s, m_record->resolutions.back().requestId);
+    for (const CaseEnd& end : m_record->ends)
+        if (end.act == id)
+            return Q_EMIT endWanted(end.act, end.objectId);
+}
+
+void CaseDetail::retranslate()
+{
+    acts()->button(u"account"_s)->setText(tr("Show account"));
+    acts()->button(u"file"_s)->setText(tr("Open file"));
+    acts()->button(u"request"_s)->setText(tr("Open approval"));
+    if (m_record)
+        showRecord();
+    else if (recordId().isEmpty())
+        showNotice(tr("No case selected."), tr("Select one in the list."));
+}
+
+} // namespace tekil::ui::reconciliation
