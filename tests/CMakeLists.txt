@@ -158,7 +158,8 @@ add_executable(tekild-next EXCLUDE_FROM_ALL $<TARGET_OBJECTS:tekild> system/next
 target_link_libraries(tekild-next PRIVATE $<TARGET_PROPERTY:tekild,LINK_LIBRARIES>)
 tekil_tests(db db/schema tekil_db)
 add_custom_target(schema
-  COMMAND ${CMAKE_COMMAND} -E env TEKIL_WRITE_SCHEMA=1 $<TARGET_FILE:test_db_schema> theSnapshotIsCurrent
+  COMMAND ${CMAKE_COMMAND} -E env TEKIL_WRITE_SCHEMA=1 TEKIL_TEST_CLASS=SchemaTest $<TARGET_FILE:test_db_schema> theSnapshotIsCurrent
+  COMMAND ${CMAKE_COMMAND} -E env TEKIL_WRITE_SCHEMA=1 TEKIL_TEST_CLASS=ReportRulesTest $<TARGET_FILE:test_db_schema> theSnapshotIsCurrent
   COMMENT "Writing sql/schema.sql and the tables of docs/provider-reports.md")
 tekil_tests(db jobs tekil_jobs)
 tekil_tests(db payments tekil_test_books tekil_sandbox)
@@ -212,11 +213,11 @@ if(TEKIL_UI)
   tekil_tests(ui pages/payments tekil_test_ui)
   tekil_tests(ui pages/actions tekil_test_ui PAGES unknown approvals payments record)
   tekil_tests(ui pages/inbox tekil_test_ui PAGES inbox unknown approvals payments handover record reconciliation disputes)
-  tekil_tests(ui pages/reconciliation tekil_test_ui ZLIB::ZLIB PAGES approvals reconciliation payments disputes record)
+  tekil_tests(ui pages/reconciliation tekil_test_ui ZLIB::ZLIB PAGES inbox approvals reconciliation payments disputes record)
   add_dependencies(test_ui_reconciliation tekild) # column mapping is tested with the real reader
-  tekil_tests(ui pages/overview tekil_test_ui PAGES overview requests unknown approvals reconciliation payments reports record)
+  tekil_tests(ui pages/overview tekil_test_ui PAGES overview inbox requests unknown approvals reconciliation payments reports record)
   tekil_tests(ui pages/ledger tekil_test_ui PAGES payments accounts customers record)
-  tekil_tests(ui pages/messages tekil_test_ui PAGES payments messages record)
+  tekil_tests(ui pages/messages tekil_test_ui PAGES inbox payments messages record)
   tekil_tests(ui pages/reports tekil_test_ui)
   add_dependencies(test_ui_reports tekild) # it verifies the signed export
   tekil_tests(ui pages/setup tekil_test_ui PAGES approvals setup overview inbox unknown record messages)

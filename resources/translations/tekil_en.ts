@@ -34,6 +34,13 @@
             <numerusform>%1 made %n requests in 24 hours</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n payouts</source>
+        <translation>
+            <numerusform>%n payout</numerusform>
+            <numerusform>%n payouts</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -196,6 +203,51 @@
     </message>
 </context>
 <context>
+    <name>ProblemText</name>
+    <message numerus="yes">
+        <source>%n webhooks were not delivered</source>
+        <translation>
+            <numerusform>%n webhook was not delivered</numerusform>
+            <numerusform>%n webhooks were not delivered</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages were not delivered</source>
+        <translation>
+            <numerusform>%n message was not delivered</numerusform>
+            <numerusform>%n messages were not delivered</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Unknown refunds</source>
+        <translation>
+            <numerusform>%n Unknown refund</numerusform>
+            <numerusform>%n Unknown refunds</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Unknown withdrawals</source>
+        <translation>
+            <numerusform>%n Unknown withdrawal</numerusform>
+            <numerusform>%n Unknown withdrawals</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payments without a response</source>
+        <translation>
+            <numerusform>%n payment without a response</numerusform>
+            <numerusform>%n payments without a response</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Unknown payments</source>
+        <translation>
+            <numerusform>%n Unknown payment</numerusform>
+            <numerusform>%n Unknown payments</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ProposalWords</name>
     <message numerus="yes">
         <source>%n payouts</source>
@@ -264,6 +316,13 @@
         <translation>
             <numerusform>Note added to %n item.</numerusform>
             <numerusform>Note added to %n items.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n dismissed.</source>
+        <translation>
+            <numerusform>%n dismissed.</numerusform>
+            <numerusform>%n dismissed.</numerusform>
         </translation>
     </message>
 </context>
@@ -451,6 +510,16 @@
 <context>
     <name>tekil::ui::inbox::InboxPage</name>
     <message numerus="yes">
+        <source>%n items wait for others.</source>
+        <translation>
+            <numerusform>%n item waits for others.</numerusform>
+            <numerusform>%n items wait for others.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::inbox::UnknownPage</name>
+    <message numerus="yes">
         <source>%n with the same cause</source>
         <translation>
             <numerusform>%n with the same cause</numerusform>
@@ -465,6 +534,16 @@
         <translation>
             <numerusform>%n account</numerusform>
             <numerusform>%n accounts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::messages::MessageDetail</name>
+    <message numerus="yes">
+        <source>Resend %n messages</source>
+        <translation>
+            <numerusform>Resend %n message</numerusform>
+            <numerusform>Resend %n messages</numerusform>
         </translation>
     </message>
 </context>
@@ -509,13 +588,6 @@
         <translation>
             <numerusform>Drop to import %n file</numerusform>
             <numerusform>Drop to import %n files</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n open cases</source>
-        <translation>
-            <numerusform>%n open case</numerusform>
-            <numerusform>%n open cases</numerusform>
         </translation>
     </message>
 </context>

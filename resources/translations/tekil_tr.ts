@@ -147,6 +147,11 @@
         <source>losses</source>
         <translation>zarar</translation>
     </message>
+    <message>
+        <source>%1 collection</source>
+        <comment>a merchant&apos;s account</comment>
+        <translation>%1 tahsilat</translation>
+    </message>
 </context>
 <context>
     <name>AccountFilter</name>
@@ -1188,10 +1193,6 @@
         <translation>%1 için eşleştirme talep et</translation>
     </message>
     <message>
-        <source>Refund %1 of invoice %2, sent to %3.</source>
-        <translation>Fatura %2, iade %1, sağlayıcı %3.</translation>
-    </message>
-    <message>
         <source>Request approval</source>
         <translation>Onaya gönder</translation>
     </message>
@@ -1246,11 +1247,6 @@
     <message>
         <source>Manual match</source>
         <translation>Manuel eşleştirme</translation>
-    </message>
-    <message>
-        <source>Match the %1 bank deposit to the payout of %2.</source>
-        <comment>an amount, a case</comment>
-        <translation>Hesaba giren %1, %2 kapsamındaki hakedişle eşleştirilecek.</translation>
     </message>
     <message>
         <source>Match the %1 charge at %2 (case %3) to invoice %4.</source>
@@ -1333,10 +1329,6 @@
     <message>
         <source>Unmatch</source>
         <translation>Eşleştirmeyi kaldırma</translation>
-    </message>
-    <message>
-        <source>Unmatch the %1 bank deposit from this payout. The payout is expected again.</source>
-        <translation>Hesaba giren %1 ile bu hakedişin eşleştirmesi kaldırılacak. Hakediş yeniden beklemeye alınır.</translation>
     </message>
     <message>
         <source>Unmatch…</source>
@@ -1434,18 +1426,6 @@
     <message>
         <source>adding %1 to account %2</source>
         <translation>%2 numaralı hesaba %1 yükleme</translation>
-    </message>
-    <message>
-        <source>Mark invoice %1 as charged by %2. %3 moves from account %4 to account %6, for %5.</source>
-        <translation>%1 faturası %2 tarafından tahsil edilmiş sayılacak. %3, %5 için %4 numaralı hesaptan %6 numaralı hesaba aktarılacak.</translation>
-    </message>
-    <message>
-        <source>Mark invoice %1 as not charged by %2. The payment of %3 fails, and any reservation on account %4 is released.</source>
-        <translation>%1 faturası %2 tarafından tahsil edilmemiş sayılacak. %3 tutarındaki ödeme başarısız olacak, %4 numaralı hesapta bloke varsa kaldırılacak.</translation>
-    </message>
-    <message>
-        <source>Refund %1 of invoice %2 through %3, for %4, from account %5 to account %6.</source>
-        <translation>%2 faturası için %3 üzerinden %1 iade edilecek. Tutar, %4 adına %5 numaralı hesaptan %6 numaralı hesaba aktarılacak.</translation>
     </message>
     <message>
         <source>Refund extra charge</source>
@@ -1594,10 +1574,6 @@
         <translation>Para çekme</translation>
     </message>
     <message>
-        <source>Pay out %1 from account %2 through %3, for %4 (reference %5).</source>
-        <translation>%4 için %2 numaralı hesaptan %3 üzerinden %1 ödenecek (referans %5).</translation>
-    </message>
-    <message>
         <source>withdrawal of %1, %2</source>
         <comment>an amount, a reference</comment>
         <translation>%1 para çekme, %2</translation>
@@ -1623,40 +1599,12 @@
         <translation>%2 referanslı %1 para çekme, %3 tarafından ödenmedi olarak işaretlenecek. Bloke kalkar ve tutar yeniden çekilebilir.</translation>
     </message>
     <message>
-        <source>Mark many as charged</source>
-        <translation>Toplu: tahsil edildi</translation>
-    </message>
-    <message>
-        <source>Mark many as not charged</source>
-        <translation>Toplu: tahsil edilmedi</translation>
-    </message>
-    <message>
         <source>Notification change</source>
         <translation>Bildirim değişikliği</translation>
     </message>
     <message>
-        <source>marking %1 as %2, %3</source>
-        <comment>an amount, an outcome, an invoice</comment>
-        <translation>%1 tutarının “%2” olarak işaretlenmesi, %3</translation>
-    </message>
-    <message>
-        <source>Request to mark %1 as %2</source>
-        <comment>an amount, an outcome</comment>
-        <translation>%1 için “%2” talep et</translation>
-    </message>
-    <message>
         <source>Mark as captured</source>
         <translation>Kapatıldı olarak işaretle</translation>
-    </message>
-    <message>
-        <source>captured</source>
-        <comment>an outcome</comment>
-        <translation>kapatıldı</translation>
-    </message>
-    <message>
-        <source>charged</source>
-        <comment>an outcome</comment>
-        <translation>tahsil edildi</translation>
     </message>
     <message>
         <source>Mark as still authorized</source>
@@ -1667,46 +1615,16 @@
         <translation>Provizyonda olarak işaretle</translation>
     </message>
     <message>
-        <source>authorized</source>
-        <comment>an outcome</comment>
-        <translation>provizyonda</translation>
-    </message>
-    <message>
         <source>Mark as not captured</source>
         <translation>Kapatılmadı olarak işaretle</translation>
-    </message>
-    <message>
-        <source>not captured</source>
-        <comment>an outcome</comment>
-        <translation>kapatılmadı</translation>
     </message>
     <message>
         <source>Mark as canceled</source>
         <translation>İptal edildi olarak işaretle</translation>
     </message>
     <message>
-        <source>canceled</source>
-        <comment>an outcome</comment>
-        <translation>iptal edildi</translation>
-    </message>
-    <message>
         <source>Mark as not authorized</source>
         <translation>Provizyon alınmadı olarak işaretle</translation>
-    </message>
-    <message>
-        <source>not authorized</source>
-        <comment>an outcome</comment>
-        <translation>provizyon alınmadı</translation>
-    </message>
-    <message>
-        <source>not charged</source>
-        <comment>an outcome</comment>
-        <translation>tahsil edilmedi</translation>
-    </message>
-    <message>
-        <source>marking %1 as %2</source>
-        <comment>a number of payments, an outcome</comment>
-        <translation>%1 için “%2” işareti</translation>
     </message>
     <message>
         <source>One request and one piece of evidence for all. Each operation gets the outcome that fits it. Limits apply to the total.</source>
@@ -1717,18 +1635,8 @@
         <translation>Toplu: gerçekleşti</translation>
     </message>
     <message>
-        <source>executed</source>
-        <comment>an outcome</comment>
-        <translation>gerçekleşti</translation>
-    </message>
-    <message>
         <source>Mark many as not executed</source>
         <translation>Toplu: gerçekleşmedi</translation>
-    </message>
-    <message>
-        <source>not executed</source>
-        <comment>an outcome</comment>
-        <translation>gerçekleşmedi</translation>
     </message>
     <message>
         <source>Mark invoice %1 as authorized by %2. The hold of %3 can then be captured or canceled.</source>
@@ -1739,11 +1647,6 @@
         <source>Mark invoice %1 as canceled at %2. The payment of %3 is Canceled, and any reservation is released.</source>
         <comment>an effect</comment>
         <translation>%1 faturası %2 tarafından iptal edilmiş sayılacak. %3 tutarındaki ödeme iptal edilecek, bloke varsa kaldırılacak.</translation>
-    </message>
-    <message>
-        <source>Mark %1 as %2 by %3, %4 in total.</source>
-        <comment>a number of payments, an outcome, providers, totals</comment>
-        <translation>%3 sağlayıcısındaki %1 “%2” sayılacak; toplam %4.</translation>
     </message>
     <message>
         <source>Journal entry</source>
@@ -1760,6 +1663,327 @@
     <message>
         <source>Debits and credits must be equal. A balance at a provider is a debit of its clearing account.</source>
         <translation>Borç ve alacak eşit olmalıdır. Sağlayıcıdaki bakiye, takas hesabına borç yazılır.</translation>
+    </message>
+    <message>
+        <source>Match the %1 bank deposit to %2.</source>
+        <comment>an amount, a payout</comment>
+        <translation>%1 tutarlı hesaba giriş şununla eşleştirilecek: %2.</translation>
+    </message>
+    <message>
+        <source>the match of %1, %2</source>
+        <translation>%1 tutarlı eşleştirme, %2</translation>
+    </message>
+    <message>
+        <source>Approve match of %1</source>
+        <translation>%1 eşleştirmesini onayla</translation>
+    </message>
+    <message>
+        <source>marking the %1 charge as refunded, %2</source>
+        <translation>%1 tutarlı tahsilatın “iade edildi” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as refunded</source>
+        <translation>%1 için “iade edildi” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>Approve refund of the extra %1</source>
+        <translation>%1 fazla tahsilatın iadesini onayla</translation>
+    </message>
+    <message>
+        <source>marking %1 as captured, %2</source>
+        <translation>%1 tutarının “kapatıldı” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as captured</source>
+        <translation>%1 için “kapatıldı” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as captured</source>
+        <translation>%1 için “kapatıldı” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>marking %1 as charged, %2</source>
+        <translation>%1 tutarının “tahsil edildi” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as charged</source>
+        <translation>%1 için “tahsil edildi” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as charged</source>
+        <translation>%1 için “tahsil edildi” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>marking %1 as not captured, %2</source>
+        <translation>%1 tutarının “kapatılmadı” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as not captured</source>
+        <translation>%1 için “kapatılmadı” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as not captured</source>
+        <translation>%1 için “kapatılmadı” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>marking %1 as canceled, %2</source>
+        <translation>%1 tutarının “iptal edildi” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as canceled</source>
+        <translation>%1 için “iptal edildi” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as canceled</source>
+        <translation>%1 için “iptal edildi” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>marking %1 as not authorized, %2</source>
+        <translation>%1 tutarının “provizyon alınmadı” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as not authorized</source>
+        <translation>%1 için “provizyon alınmadı” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as not authorized</source>
+        <translation>%1 için “provizyon alınmadı” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>marking %1 as not charged, %2</source>
+        <translation>%1 tutarının “tahsil edilmedi” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as not charged</source>
+        <translation>%1 için “tahsil edilmedi” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as not charged</source>
+        <translation>%1 için “tahsil edilmedi” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as charged by %2. %3 goes to %4.</source>
+        <translation>Fatura %1, %2 tarafından tahsil edilmiş sayılacak. %3, %4 işyerine geçecek.</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as charged by %2. %3 goes from customer %5 to %4.</source>
+        <translation>Fatura %1, %2 tarafından tahsil edilmiş sayılacak. %3, %5 müşterisinden %4 işyerine geçecek.</translation>
+    </message>
+    <message>
+        <source>marking %1 as authorized, %2</source>
+        <translation>%1 tutarının “provizyonda” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as authorized</source>
+        <translation>%1 için “provizyonda” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as authorized</source>
+        <translation>%1 için “provizyonda” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as not charged by %2. The payment of %3 fails, and any reservation is released.</source>
+        <translation>Fatura %1, %2 tarafından tahsil edilmemiş sayılacak. %3 tutarlı ödeme başarısız olacak, varsa blokesi çözülecek.</translation>
+    </message>
+    <message>
+        <source>marking %1 as executed</source>
+        <translation>%1 için “gerçekleşti” işareti</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as executed</source>
+        <translation>%1 için “gerçekleşti” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as executed</source>
+        <translation>%1 için “gerçekleşti” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>Mark %1 as executed by %2, %3 in total.</source>
+        <translation>%2 sağlayıcısındaki %1 “gerçekleşti” sayılacak; toplam %3.</translation>
+    </message>
+    <message>
+        <source>marking %1 as not executed</source>
+        <translation>%1 için “gerçekleşmedi” işareti</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as not executed</source>
+        <translation>%1 için “gerçekleşmedi” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as not executed</source>
+        <translation>%1 için “gerçekleşmedi” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>Mark %1 as not executed by %2, %3 in total.</source>
+        <translation>%2 sağlayıcısındaki %1 “gerçekleşmedi” sayılacak; toplam %3.</translation>
+    </message>
+    <message>
+        <source>Refund %1 of invoice %2 from %4 to its customer, through %3.</source>
+        <translation>Fatura %2 için %1, %3 üzerinden %4 işyerinden müşterisine iade edilecek.</translation>
+    </message>
+    <message>
+        <source>Refund %1 of invoice %2 from %4 to customer %5, through %3.</source>
+        <translation>Fatura %2 için %1, %3 üzerinden %4 işyerinden %5 müşterisine iade edilecek.</translation>
+    </message>
+    <message>
+        <source>Approve refund of %1, %2</source>
+        <translation>%1 iadeyi onayla, %2</translation>
+    </message>
+    <message>
+        <source>Approve capture of %1, %2</source>
+        <translation>%1 provizyon kapamayı onayla, %2</translation>
+    </message>
+    <message>
+        <source>Approve cancellation of %1, %2</source>
+        <translation>%1 iptalini onayla, %2</translation>
+    </message>
+    <message>
+        <source>The refund of invoice %1 was sent to %2.</source>
+        <translation>Fatura %1 için iade, %2 sağlayıcısına gönderildi.</translation>
+    </message>
+    <message>
+        <source>marking %1 as refunded, %2</source>
+        <translation>%1 tutarının “iade edildi” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as refunded</source>
+        <translation>%1 için “iade edildi” talep et</translation>
+    </message>
+    <message>
+        <source>marking %1 as not refunded, %2</source>
+        <translation>%1 tutarının “iade edilmedi” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as not refunded</source>
+        <translation>%1 için “iade edilmedi” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as not refunded</source>
+        <translation>%1 için “iade edilmedi” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>Pay out %1 for %2 through %3 (reference %4).</source>
+        <translation>%2 için %3 üzerinden %1 ödenecek (referans %4).</translation>
+    </message>
+    <message>
+        <source>Approve withdrawal of %1, %2</source>
+        <translation>%1 para çekmeyi onayla, %2</translation>
+    </message>
+    <message>
+        <source>marking %1 as paid, %2</source>
+        <translation>%1 tutarının “ödendi” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as paid</source>
+        <translation>%1 için “ödendi” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as paid</source>
+        <translation>%1 için “ödendi” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>marking %1 as not paid, %2</source>
+        <translation>%1 tutarının “ödenmedi” olarak işaretlenmesi, %2</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as not paid</source>
+        <translation>%1 için “ödenmedi” talep et</translation>
+    </message>
+    <message>
+        <source>Approve marking %1 as not paid</source>
+        <translation>%1 için “ödenmedi” işaretini onayla</translation>
+    </message>
+    <message>
+        <source>the posting of a %1 difference, %2</source>
+        <translation>%1 tutarlı farkın muhasebeleştirilmesi, %2</translation>
+    </message>
+    <message>
+        <source>Approve posting of %1</source>
+        <translation>%1 tutarlı kaydı onayla</translation>
+    </message>
+    <message>
+        <source>the move of %1 from suspense, %2</source>
+        <translation>askıdan %1 aktarım, %2</translation>
+    </message>
+    <message>
+        <source>Approve move of %1</source>
+        <translation>%1 aktarımı onayla</translation>
+    </message>
+    <message>
+        <source>the entry of a %1 dispute, %2</source>
+        <translation>%1 tutarlı itiraz kaydı, %2</translation>
+    </message>
+    <message>
+        <source>Approve dispute entry of %1</source>
+        <translation>%1 tutarlı itiraz kaydını onayla</translation>
+    </message>
+    <message>
+        <source>Reverse the write-off of %1, and close case %2.</source>
+        <translation>%1 tutarlı zarar kaydı iptal edilecek ve vaka %2 kapatılacak.</translation>
+    </message>
+    <message>
+        <source>Write off %1, and close case %2.</source>
+        <translation>%1 zarar yazılacak ve vaka %2 kapatılacak.</translation>
+    </message>
+    <message>
+        <source>the write-off of %1, %2</source>
+        <translation>%1 tutarlı zarar kaydı, %2</translation>
+    </message>
+    <message>
+        <source>Approve write-off of %1</source>
+        <translation>%1 tutarlı zarar kaydını onayla</translation>
+    </message>
+    <message>
+        <source>Unmatch the %1 bank deposit from %2. The payout is expected again.</source>
+        <translation>%1 tutarlı hesaba girişin %2 ile eşleştirmesi kaldırılacak. Hakediş yeniden beklenecek.</translation>
+    </message>
+    <message>
+        <source>the unmatching of %1, %2</source>
+        <translation>%1 tutarlı eşleştirmenin kaldırılması, %2</translation>
+    </message>
+    <message>
+        <source>Approve unmatching of %1</source>
+        <translation>%1 eşleştirmesinin kaldırılmasını onayla</translation>
+    </message>
+    <message>
+        <source>the closing of case %1</source>
+        <translation>vaka %1 kapanışı</translation>
+    </message>
+    <message>
+        <source>Approve closing case %1</source>
+        <translation>Vaka %1 kapanışını onayla</translation>
+    </message>
+    <message>
+        <source>Approve applying the file</source>
+        <translation>Dosyanın işlenmesini onayla</translation>
+    </message>
+    <message>
+        <source>Approve voiding the file</source>
+        <translation>Dosya iptalini onayla</translation>
+    </message>
+    <message>
+        <source>Approve the close of %1</source>
+        <translation>%1 gününün kapanışını onayla</translation>
+    </message>
+    <message>
+        <source>the journal entry of %1, %2</source>
+        <translation>%1 tutarlı yevmiye fişi, %2</translation>
+    </message>
+    <message>
+        <source>Approve journal entry of %1</source>
+        <translation>%1 tutarlı yevmiye fişini onayla</translation>
+    </message>
+    <message>
+        <source>the change of “%1”</source>
+        <translation>“%1” değişikliği</translation>
+    </message>
+    <message>
+        <source>Add %1 to the account of %2.</source>
+        <translation>%2 hesabına %1 yüklenecek.</translation>
+    </message>
+    <message>
+        <source>Approve funding of %1</source>
+        <translation>%1 bakiye yüklemeyi onayla</translation>
     </message>
 </context>
 <context>
@@ -1887,11 +2111,6 @@
         <translation>vaka %1</translation>
     </message>
     <message>
-        <source>match …%1</source>
-        <comment>the end of an id</comment>
-        <translation>eşleştirme …%1</translation>
-    </message>
-    <message>
         <source>The database was restored or promoted. Check with the provider before you request it again.</source>
         <translation>Veritabanı geri yüklendi veya yedek sunucuya geçildi. Yeniden talep etmeden önce sağlayıcıdan teyit alın.</translation>
     </message>
@@ -1910,10 +2129,6 @@
     <message>
         <source>This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.</source>
         <translation>Bu ödemede aynı tutarda bir iade veya fazla tahsilat var. Bu iadenin ayrı bir işlem olduğunu teyit edin.</translation>
-    </message>
-    <message>
-        <source>suggested match %1</source>
-        <translation>eşleştirme önerisi %1</translation>
     </message>
     <message>
         <source>Pending</source>
@@ -2455,6 +2670,32 @@
         <source>Other files replace some of these lines. Their postings follow, and are not shown here.</source>
         <translation>Bu satırların bir kısmının yerini başka dosyalardaki satırlar alır. Onların kayıtları sonradan yapılır ve burada gösterilmez.</translation>
     </message>
+    <message>
+        <source>payout %1</source>
+        <translation>hakediş %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payouts</source>
+        <translation>
+            <numerusform>%n hakediş</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Approve</source>
+        <translation>Onayla</translation>
+    </message>
+    <message>
+        <source>Request submitted. Another operator must approve it.</source>
+        <translation>Talep onaya gönderildi. Başka bir operatörün onayı gerekiyor.</translation>
+    </message>
+    <message>
+        <source>Confirms Tekil&apos;s suggestion</source>
+        <translation>Tekil&apos;in önerisini doğruluyor</translation>
+    </message>
+    <message>
+        <source>%1 owes %2</source>
+        <translation>%1 hesabının borcu %2</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -2499,10 +2740,6 @@
     <message>
         <source>Run tekild verify and escalate the rows that it lists.</source>
         <translation>tekild verify komutunu çalıştırıp listelenen kayıtları yetkiliye iletin.</translation>
-    </message>
-    <message>
-        <source>Review the cases on the Reconciliation page.</source>
-        <translation>Mutabakat sayfasındaki vakaları inceleyin.</translation>
     </message>
     <message>
         <source>Check the network and contact the provider.</source>
@@ -2591,16 +2828,8 @@
         <translation>Veritabanı işlemi %1 süredir açık</translation>
     </message>
     <message>
-        <source>Fix the cause, then retry or discard them on the Messages page.</source>
-        <translation>Sorunu giderin, ardından Mesajlar sayfasında yeniden deneyin veya silin.</translation>
-    </message>
-    <message>
         <source>Check that an engine with the relay role runs and can reach the broker.</source>
         <translation>relay rolünde bir motorun çalıştığını ve mesaj kuyruğuna erişebildiğini kontrol edin.</translation>
-    </message>
-    <message>
-        <source>It blocks vacuum. Find it on the Engines page and have it ended.</source>
-        <translation>VACUUM&apos;u engelliyor. İşlemi Motorlar sayfasında bulup sonlandırılmasını sağlayın.</translation>
     </message>
     <message>
         <source>Webhooks to %1 are failing</source>
@@ -2609,10 +2838,6 @@
     <message>
         <source>Engines use different brokers</source>
         <translation>Motorlar farklı mesaj kuyrukları kullanıyor</translation>
-    </message>
-    <message>
-        <source>Read the last error on the Messages page, and contact the merchant.</source>
-        <translation>Mesajlar sayfasında son hatayı inceleyin ve işyeriyle iletişime geçin.</translation>
     </message>
     <message>
         <source>RabbitMQ&apos;s subscribers miss messages. Start every relay and worker with the same broker.</source>
@@ -2725,10 +2950,6 @@
     <message>
         <source>Check time synchronization on the engine&apos;s host and on the database&apos;s host.</source>
         <translation>Motorun ve veritabanının sunucularında saat eşitlemesini kontrol edin.</translation>
-    </message>
-    <message>
-        <source>Its events are kept. Contact the merchant, then retry one on the Messages page or set a new URL in Setup.</source>
-        <translation>Olayları saklanıyor. İşyeriyle görüşün, ardından Mesajlar sayfasında birini yeniden deneyin veya Tanımlar sayfasında yeni bir URL belirleyin.</translation>
     </message>
     <message>
         <source>An engine cannot decrypt the secrets of provider %1</source>
@@ -2962,6 +3183,26 @@
         <source>Void the file if it is wrong. %1</source>
         <comment>a file and its error</comment>
         <translation>Dosya hatalıysa iptal edin. %1</translation>
+    </message>
+    <message>
+        <source>Review the cases in the Inbox.</source>
+        <translation>Vakaları İş kutusunda inceleyin.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, then retry or discard them in the Inbox.</source>
+        <translation>Nedeni giderin, ardından bunları İş kutusunda yeniden deneyin veya silin.</translation>
+    </message>
+    <message>
+        <source>Read the last error on the merchant&apos;s page in Setup, and contact the merchant.</source>
+        <translation>Tanımlar&apos;da işyerinin sayfasındaki son hatayı okuyun ve işyeriyle iletişime geçin.</translation>
+    </message>
+    <message>
+        <source>Its events are kept. Contact the merchant, then resend them or set a new URL in Setup.</source>
+        <translation>Olayları saklanır. İşyeriyle iletişime geçin, ardından Tanımlar&apos;da bunları yeniden gönderin veya yeni bir adres girin.</translation>
+    </message>
+    <message>
+        <source>It blocks vacuum. Find it on the Engines tab of Metrics, and have it ended.</source>
+        <translation>VACUUM&apos;u engelliyor. İşlemi Metrikler&apos;in Motorlar sekmesinde bulun ve sonlandırılmasını sağlayın.</translation>
     </message>
 </context>
 <context>
@@ -3348,6 +3589,22 @@
         <source>%1 confirmed that a failover lost nothing</source>
         <translation>%1 yedek sunucuya geçişte kayıp olmadığını doğruladı</translation>
     </message>
+    <message>
+        <source>%1 started the certification of %2</source>
+        <translation>%1, %2 için sertifikasyonu başlattı</translation>
+    </message>
+    <message>
+        <source>%1 finished the certification of %2</source>
+        <translation>%1, %2 için sertifikasyonu tamamladı</translation>
+    </message>
+    <message>
+        <source>%1 sent %2 to operations</source>
+        <translation>%1, %2 kaydını operasyona iletti</translation>
+    </message>
+    <message>
+        <source>%1 dismissed %2</source>
+        <translation>%1, %2 kaydını kapattı</translation>
+    </message>
 </context>
 <context>
     <name>BulkItems</name>
@@ -3570,14 +3827,6 @@
         <translation>Gelmeyen hakedişler</translation>
     </message>
     <message>
-        <source>Created today</source>
-        <translation>Bugün oluşturulanlar</translation>
-    </message>
-    <message>
-        <source>Older than a week</source>
-        <translation>Bir haftadan eski olanlar</translation>
-    </message>
-    <message>
         <source>Case type</source>
         <translation>Vaka türü</translation>
     </message>
@@ -3588,6 +3837,10 @@
     <message>
         <source>Warning</source>
         <translation>Uyarı</translation>
+    </message>
+    <message>
+        <source>Critical cases</source>
+        <translation>Kritik vakalar</translation>
     </message>
 </context>
 <context>
@@ -4158,10 +4411,6 @@
         <translation>hatalı olduğu için yok sayıldı</translation>
     </message>
     <message>
-        <source>The provider has declined a completed payment, or has retracted such a decline.</source>
-        <translation>Sağlayıcı tamamlanmış bir ödemeyi reddetti veya böyle bir reddi geri aldı.</translation>
-    </message>
-    <message>
         <source>Confirm with the provider, then post the difference. That corrects the payment and its invoice.</source>
         <translation>Sağlayıcıyla teyit edin, ardından farkı muhasebeleştirin. Bu, ödemeyi ve faturasını düzeltir.</translation>
     </message>
@@ -4172,6 +4421,10 @@
     <message>
         <source>Ask the provider which is right. If it took the money again, post the difference. Otherwise close the case.</source>
         <translation>Hangisinin doğru olduğunu sağlayıcıya sorun. Parayı yeniden aldıysa farkı muhasebeleştirin. Aksi halde vakayı kapatın.</translation>
+    </message>
+    <message>
+        <source>A later report from the provider contradicts this payment&apos;s outcome.</source>
+        <translation>Sağlayıcının sonraki bir bildirimi bu ödemenin sonucuyla çelişiyor.</translation>
     </message>
 </context>
 <context>
@@ -4811,6 +5064,10 @@
         <source>The charge includes a surcharge of %1 for instalments.</source>
         <translation>Bu tutara %1 vade farkı dahildir.</translation>
     </message>
+    <message>
+        <source>A refund of %1 did not go through. We are looking into it, and will let you know the result.</source>
+        <translation>%1 tutarındaki iade gerçekleşmedi. Konuyu inceliyoruz, sonucu size bildireceğiz.</translation>
+    </message>
 </context>
 <context>
     <name>DayExport</name>
@@ -4963,6 +5220,73 @@
     <message>
         <source>Bank lines not posted</source>
         <translation>Kaydedilmemiş banka hareketleri</translation>
+    </message>
+</context>
+<context>
+    <name>DeclineCodes</name>
+    <message>
+        <source>The issuer declined without giving a reason</source>
+        <translation>Kartı veren banka neden belirtmeden reddetti</translation>
+    </message>
+    <message>
+        <source>The issuer asks the customer to call</source>
+        <translation>Kartı veren banka müşterinin aramasını istiyor</translation>
+    </message>
+    <message>
+        <source>The card has expired</source>
+        <translation>Kartın süresi dolmuş</translation>
+    </message>
+    <message>
+        <source>The security code is wrong</source>
+        <translation>Güvenlik kodu yanlış</translation>
+    </message>
+    <message>
+        <source>The card number is wrong</source>
+        <translation>Kart numarası yanlış</translation>
+    </message>
+    <message>
+        <source>The card is reported lost or stolen</source>
+        <translation>Kart kayıp veya çalıntı olarak bildirilmiş</translation>
+    </message>
+    <message>
+        <source>Declined as suspected fraud</source>
+        <translation>Dolandırıcılık şüphesiyle reddedildi</translation>
+    </message>
+    <message>
+        <source>The card does not allow this payment</source>
+        <translation>Kart bu ödemeye izin vermiyor</translation>
+    </message>
+    <message>
+        <source>The card&apos;s limit is exceeded</source>
+        <translation>Kartın limiti aşıldı</translation>
+    </message>
+    <message>
+        <source>Insufficient funds</source>
+        <translation>Yetersiz bakiye</translation>
+    </message>
+    <message>
+        <source>The issuer requires 3-D Secure</source>
+        <translation>Kartı veren banka 3-D Secure istiyor</translation>
+    </message>
+    <message>
+        <source>The customer failed 3-D Secure</source>
+        <translation>Müşteri 3-D Secure doğrulamasını geçemedi</translation>
+    </message>
+    <message>
+        <source>The card does not support this currency</source>
+        <translation>Kart bu para birimini desteklemiyor</translation>
+    </message>
+    <message>
+        <source>The issuer could not process the payment</source>
+        <translation>Kartı veren banka ödemeyi işleyemedi</translation>
+    </message>
+    <message>
+        <source>The issuer does not accept this card or payment</source>
+        <translation>Kartı veren banka bu kartı veya ödemeyi kabul etmiyor</translation>
+    </message>
+    <message>
+        <source>Corrected to Failed after a later report</source>
+        <translation>Sonraki bir bildirim üzerine Başarısız olarak düzeltildi</translation>
     </message>
 </context>
 <context>
@@ -5428,14 +5752,6 @@
         <source>Available</source>
         <translation>Kullanılabilir</translation>
     </message>
-    <message>
-        <source>payment …%1</source>
-        <translation>ödeme …%1</translation>
-    </message>
-    <message>
-        <source>refund …%1</source>
-        <translation>iade …%1</translation>
-    </message>
     <message numerus="yes">
         <source>and %n more</source>
         <translation>
@@ -5674,11 +5990,6 @@
         <translation>kanıt gönderildi</translation>
     </message>
     <message>
-        <source>Dispute %1</source>
-        <comment>the provider&apos;s reference</comment>
-        <translation>İtiraz %1</translation>
-    </message>
-    <message>
         <source>recorded</source>
         <translation>kayıtlı</translation>
     </message>
@@ -5707,10 +6018,6 @@
         <translation>Para çekme</translation>
     </message>
     <message>
-        <source>withdrawal …%1</source>
-        <translation>para çekme …%1</translation>
-    </message>
-    <message>
         <source>Paid withdrawals</source>
         <translation>Ödenen para çekmeler</translation>
     </message>
@@ -5729,6 +6036,98 @@
     <message>
         <source>Clearing item %1</source>
         <translation>Takas kalemi %1</translation>
+    </message>
+    <message>
+        <source>Ledger</source>
+        <translation>Defter</translation>
+    </message>
+    <message>
+        <source>%1 is credited %2</source>
+        <translation>%1 hesabına %2 alacak yazılır</translation>
+    </message>
+    <message>
+        <source>%1 is debited %2</source>
+        <translation>%1 hesabına %2 borç yazılır</translation>
+    </message>
+    <message>
+        <source>Dispute</source>
+        <translation>İtiraz</translation>
+    </message>
+    <message>
+        <source>Provider&apos;s reference</source>
+        <translation>Sağlayıcı referansı</translation>
+    </message>
+    <message>
+        <source>Account %1</source>
+        <translation>Hesap %1</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Charged back</source>
+        <translation>Ters ibraz edildi</translation>
+    </message>
+    <message>
+        <source>Refund amount</source>
+        <translation>İade tutarı</translation>
+    </message>
+    <message>
+        <source>Disputed amount</source>
+        <translation>İtiraz tutarı</translation>
+    </message>
+    <message>
+        <source>Held money</source>
+        <translation>Tutulan para</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Amount of the case</source>
+        <translation>Vaka tutarı</translation>
+    </message>
+    <message>
+        <source>payable again</source>
+        <translation>yeniden ödenebilir</translation>
+    </message>
+    <message>
+        <source>not payable</source>
+        <translation>ödenemez</translation>
+    </message>
+    <message>
+        <source>Case %1</source>
+        <translation>Vaka %1</translation>
+    </message>
+    <message>
+        <source>Invoice %1</source>
+        <translation>Fatura %1</translation>
+    </message>
+    <message>
+        <source>%1 gets the webhook %2</source>
+        <translation>%1 işyerine %2 webhook&apos;u gönderilir</translation>
+    </message>
+    <message>
+        <source>%1 has no webhook for %2</source>
+        <translation>%1 işyerinin %2 için webhook&apos;u yok</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>New case</source>
+        <translation>Yeni vaka</translation>
+    </message>
+    <message>
+        <source>There are too many records to list every change. Reservations, invoices, cases and webhooks follow each operation&apos;s outcome.</source>
+        <translation>Kayıt sayısı çok olduğu için değişikliklerin tümü listelenemiyor. Blokeler, faturalar, vakalar ve webhook&apos;lar her işlemin sonucuna göre değişir.</translation>
+    </message>
+    <message>
+        <source>Changes to invoices, cases, held money and webhooks cannot be listed now.</source>
+        <translation>Fatura, vaka, tutulan para ve webhook değişiklikleri şu anda listelenemiyor.</translation>
     </message>
 </context>
 <context>
@@ -6810,56 +7209,12 @@
         <translation>Mesaj</translation>
     </message>
     <message>
-        <source>Sent back: %1</source>
-        <translation>Geri gönderildi: %1</translation>
+        <source>Failed refund</source>
+        <translation>Başarısız iade</translation>
     </message>
     <message>
-        <source>Late payout</source>
-        <translation>Geciken hakediş</translation>
-    </message>
-    <message>
-        <source>Results not applied</source>
-        <translation>Sonuçlar işlenmedi</translation>
-    </message>
-    <message>
-        <source>Suggested match</source>
-        <translation>Önerilen eşleşme</translation>
-    </message>
-    <message>
-        <source>Parked message</source>
-        <translation>Askıdaki mesaj</translation>
-    </message>
-    <message>
-        <source>The requester can edit it and submit it again.</source>
-        <translation>Talep eden düzenleyip yeniden gönderebilir.</translation>
-    </message>
-    <message>
-        <source>Another operator must approve or reject it.</source>
-        <translation>Başka bir operatör onaylamalı veya reddetmelidir.</translation>
-    </message>
-    <message>
-        <source>Match this payout to a bank deposit. If there is none, contact the provider.</source>
-        <translation>Hakedişi hesaba giren bir tutarla eşleştirin. Uygun giriş yoksa sağlayıcıyla görüşün.</translation>
-    </message>
-    <message>
-        <source>The results of an uploaded file take effect only after approval.</source>
-        <translation>Yüklenen dosyanın sonuçları ancak onaydan sonra işlenir.</translation>
-    </message>
-    <message>
-        <source>Compare the two sides, then accept or reject the match.</source>
-        <translation>İki tarafı karşılaştırın, ardından eşleşmeyi kabul edin veya reddedin.</translation>
-    </message>
-    <message>
-        <source>Its delivery failed too often. Retry or discard it.</source>
-        <translation>İletimi çok kez başarısız oldu. Yeniden deneyin veya silin.</translation>
-    </message>
-    <message>
-        <source>Quarantined</source>
-        <translation>Karantinada</translation>
-    </message>
-    <message>
-        <source>Nothing was imported. Read the reason in the file&apos;s record, then import a corrected file.</source>
-        <translation>Hiçbir şey içe aktarılmadı. Nedeni dosyanın kaydında okuyun, ardından düzeltilmiş dosyayı içe aktarın.</translation>
+        <source>From support</source>
+        <translation>Destekten</translation>
     </message>
 </context>
 <context>
@@ -7746,10 +8101,6 @@
         <translation>Motor bağlantılarının saniye başına veritabanı kilidi bekleme süresi.</translation>
     </message>
     <message>
-        <source>Find the blocking transaction on the Engines page.</source>
-        <translation>Engelleyen işlemi Motorlar sayfasında bulun.</translation>
-    </message>
-    <message>
         <source>Hot account share</source>
         <translation>Yoğun hesap payı</translation>
     </message>
@@ -7788,10 +8139,6 @@
     <message>
         <source>Index size</source>
         <translation>İndeks boyutu</translation>
-    </message>
-    <message>
-        <source>Size of all indexes. The Engines page lists each table.</source>
-        <translation>Tüm indekslerin boyutu. Tablo dökümü Motorlar sayfasındadır.</translation>
     </message>
     <message>
         <source>Oldest Unknown payment</source>
@@ -7858,10 +8205,6 @@
         <translation>Kapalı</translation>
     </message>
     <message>
-        <source>Open the Messages page, and check the relay and the broker.</source>
-        <translation>Mesajlar sayfasını açın; aktarıcıyı ve mesaj kuyruğunu kontrol edin.</translation>
-    </message>
-    <message>
         <source>Reconciliation lag</source>
         <translation>Mutabakat gecikmesi</translation>
     </message>
@@ -7884,6 +8227,18 @@
     <message>
         <source>Payments whose outcome is not known. Refunds have their own line.</source>
         <translation>Sonucu bilinmeyen ödemeler. İadeler ayrı bir çizgide gösterilir.</translation>
+    </message>
+    <message>
+        <source>Find the blocking transaction on the Engines tab of Metrics.</source>
+        <translation>Engelleyen işlemi Metrikler&apos;in Motorlar sekmesinde bulun.</translation>
+    </message>
+    <message>
+        <source>Open the Messages tab of Metrics, and check the relay and the broker.</source>
+        <translation>Metrikler&apos;in Mesajlar sekmesini açın, aktarıcıyı ve mesaj kuyruğunu kontrol edin.</translation>
+    </message>
+    <message>
+        <source>Size of all indexes. The Engines tab lists each table.</source>
+        <translation>Tüm indekslerin boyutu. Motorlar sekmesi her tabloyu listeler.</translation>
     </message>
 </context>
 <context>
@@ -7977,6 +8332,172 @@
     <message>
         <source>The return was undone, because its file was voided</source>
         <translation>Dosyası iptal edildiği için geri dönüş geri alındı</translation>
+    </message>
+</context>
+<context>
+    <name>NextSteps</name>
+    <message>
+        <source>Wait for the approval</source>
+        <translation>Onayı bekleyin</translation>
+    </message>
+    <message>
+        <source>Approve or reject</source>
+        <translation>Onaylayın ya da reddedin</translation>
+    </message>
+    <message>
+        <source>Revise the request</source>
+        <translation>Talebi düzeltin</translation>
+    </message>
+    <message>
+        <source>Wait for the requester</source>
+        <translation>Talep edeni bekleyin</translation>
+    </message>
+    <message>
+        <source>Wait for the engine</source>
+        <translation>Motoru bekleyin</translation>
+    </message>
+    <message>
+        <source>Wait for the status inquiry</source>
+        <translation>Durum sorgusunu bekleyin</translation>
+    </message>
+    <message>
+        <source>Wait for the settlement file</source>
+        <translation>Dosyayı bekleyin</translation>
+    </message>
+    <message>
+        <source>Contact the provider</source>
+        <translation>Sağlayıcıyla görüşün</translation>
+    </message>
+    <message>
+        <source>Wait for the provider</source>
+        <translation>Sağlayıcıyı bekleyin</translation>
+    </message>
+    <message>
+        <source>Wait for the customer</source>
+        <translation>Müşteriyi bekleyin</translation>
+    </message>
+    <message>
+        <source>Capture or cancel the hold</source>
+        <translation>Provizyonu kapatın veya iptal edin</translation>
+    </message>
+    <message>
+        <source>Confirm the match</source>
+        <translation>Eşleşmeyi doğrulayın</translation>
+    </message>
+    <message>
+        <source>Check the similar line</source>
+        <translation>Benzer satırı inceleyin</translation>
+    </message>
+    <message>
+        <source>Mark as executed</source>
+        <translation>Gerçekleşti işaretleyin</translation>
+    </message>
+    <message>
+        <source>Mark as not executed</source>
+        <translation>Gerçekleşmedi işaretleyin</translation>
+    </message>
+    <message>
+        <source>Resolve the outcome</source>
+        <translation>Sonucu belirleyin</translation>
+    </message>
+    <message>
+        <source>Refund the extra charge</source>
+        <translation>Fazla tahsilatı iade et</translation>
+    </message>
+    <message>
+        <source>Refund again</source>
+        <translation>Yeniden iade edin</translation>
+    </message>
+    <message>
+        <source>Dismiss the failed refund</source>
+        <translation>Başarısız iadeyi kapatın</translation>
+    </message>
+    <message>
+        <source>Answer support</source>
+        <translation>Desteği yanıtlayın</translation>
+    </message>
+    <message>
+        <source>Respond at the provider</source>
+        <translation>Sağlayıcıda yanıtlayın</translation>
+    </message>
+    <message>
+        <source>Wait for the issuer</source>
+        <translation>Kart bankasını bekleyin</translation>
+    </message>
+    <message>
+        <source>Find its match</source>
+        <translation>Eşleşmesini bulun</translation>
+    </message>
+    <message>
+        <source>Post the difference</source>
+        <translation>Farkı muhasebeleştir</translation>
+    </message>
+    <message>
+        <source>Move it to its owner</source>
+        <translation>Sahibine aktarın</translation>
+    </message>
+    <message>
+        <source>Decide on a write-off</source>
+        <translation>Zarar yazmaya karar verin</translation>
+    </message>
+    <message>
+        <source>Check, then close the case</source>
+        <translation>İnceleyip vakayı kapatın</translation>
+    </message>
+    <message>
+        <source>Import the bank statement</source>
+        <translation>Ekstreyi içe aktarın</translation>
+    </message>
+    <message>
+        <source>Request its approval</source>
+        <translation>Onayını isteyin</translation>
+    </message>
+    <message>
+        <source>Import a corrected file</source>
+        <translation>Düzeltilmiş dosyayı aktarın</translation>
+    </message>
+    <message>
+        <source>Resend</source>
+        <translation>Yeniden gönder</translation>
+    </message>
+</context>
+<context>
+    <name>Obstacles</name>
+    <message>
+        <source>A request is already pending approval.</source>
+        <translation>Zaten onay bekleyen bir talep var.</translation>
+    </message>
+    <message>
+        <source>Resolve the Unknown outcome first.</source>
+        <translation>Önce Belirsiz sonucu çözün.</translation>
+    </message>
+    <message>
+        <source>An open case holds the money until it is resolved.</source>
+        <translation>Açık bir vaka, çözülene kadar parayı blokede tutuyor.</translation>
+    </message>
+    <message>
+        <source>The payment was corrected to not charged.</source>
+        <translation>Ödeme, tahsil edilmedi olarak düzeltildi.</translation>
+    </message>
+    <message>
+        <source>A refund of the remaining amount is in progress.</source>
+        <translation>Kalan tutarın iadesi sürüyor.</translation>
+    </message>
+    <message>
+        <source>A dispute has taken the remaining amount.</source>
+        <translation>Kalan tutarı bir itiraz aldı.</translation>
+    </message>
+    <message>
+        <source>The payment is fully refunded.</source>
+        <translation>Ödemenin tamamı iade edildi.</translation>
+    </message>
+    <message>
+        <source>It would change nothing.</source>
+        <translation>Hiçbir şeyi değiştirmez.</translation>
+    </message>
+    <message>
+        <source>This provider&apos;s page can be canceled only after a failed attempt. It expires by itself.</source>
+        <translation>Bu sağlayıcının sayfası yalnızca başarısız bir denemeden sonra iptal edilebilir. Süresi kendiliğinden dolar.</translation>
     </message>
 </context>
 <context>
@@ -8080,6 +8601,33 @@
     <message>
         <source>Paid (corrected)</source>
         <translation>Ödendi (düzeltildi)</translation>
+    </message>
+    <message>
+        <source>Refund failed</source>
+        <translation>İade başarısız</translation>
+    </message>
+</context>
+<context>
+    <name>OutageAdvice</name>
+    <message>
+        <source>Tekil keeps asking the provider, and resolves each one that it answers.</source>
+        <translation>Tekil sağlayıcıya sormayı sürdürür ve yanıtı gelen her işlemi çözer.</translation>
+    </message>
+    <message>
+        <source>This provider has no status inquiry. Its next settlement file decides.</source>
+        <translation>Bu sağlayıcıda durum sorgusu yok. Sonucu sıradaki mutabakat dosyası belirler.</translation>
+    </message>
+    <message>
+        <source>A settlement file lists them.</source>
+        <translation>Bir mutabakat dosyasında yer alıyorlar.</translation>
+    </message>
+    <message>
+        <source>The settlement file for that time does not list them.</source>
+        <translation>O zamana ait mutabakat dosyasında yer almıyorlar.</translation>
+    </message>
+    <message>
+        <source>Unmatched settlement lines have the same amounts. Check each one.</source>
+        <translation>Eşleşmeyen mutabakat satırlarının tutarları aynı. Her birini inceleyin.</translation>
     </message>
 </context>
 <context>
@@ -8274,6 +8822,13 @@
     </message>
 </context>
 <context>
+    <name>PageSearch</name>
+    <message>
+        <source>page</source>
+        <translation>sayfa</translation>
+    </message>
+</context>
+<context>
     <name>PaymentColumns</name>
     <message>
         <source>Payment</source>
@@ -8330,6 +8885,14 @@
     <message>
         <source>Expires</source>
         <translation>Süre sonu</translation>
+    </message>
+    <message>
+        <source>Decline reason</source>
+        <translation>Ret nedeni</translation>
+    </message>
+    <message>
+        <source>Decline code</source>
+        <translation>Ret kodu</translation>
     </message>
 </context>
 <context>
@@ -9306,38 +9869,6 @@
         <translation>Operatör</translation>
     </message>
     <message>
-        <source>Wait for the approval</source>
-        <translation>Onayı bekleyin</translation>
-    </message>
-    <message>
-        <source>Wait for the status inquiry</source>
-        <translation>Durum sorgusunu bekleyin</translation>
-    </message>
-    <message>
-        <source>Contact the provider</source>
-        <translation>Sağlayıcıyla görüşün</translation>
-    </message>
-    <message>
-        <source>Wait for the provider</source>
-        <translation>Sağlayıcıyı bekleyin</translation>
-    </message>
-    <message>
-        <source>Wait for the customer</source>
-        <translation>Müşteriyi bekleyin</translation>
-    </message>
-    <message>
-        <source>Capture or cancel the hold</source>
-        <translation>Provizyonu kapatın veya iptal edin</translation>
-    </message>
-    <message>
-        <source>Refund the extra charge</source>
-        <translation>Fazla tahsilatı iade et</translation>
-    </message>
-    <message>
-        <source>Respond at the provider</source>
-        <translation>Sağlayıcıda yanıtlayın</translation>
-    </message>
-    <message>
         <source>Withheld for a dispute</source>
         <translation>İtiraz için kesilen</translation>
     </message>
@@ -9665,6 +10196,188 @@
     </message>
 </context>
 <context>
+    <name>ProblemFilter</name>
+    <message>
+        <source>Resolved</source>
+        <translation>Sonuçlanan</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Parked messages</source>
+        <translation>Askıdaki mesajlar</translation>
+    </message>
+    <message>
+        <source>Resolved cases</source>
+        <translation>Çözülen vakalar</translation>
+    </message>
+</context>
+<context>
+    <name>ProblemText</name>
+    <message numerus="yes">
+        <source>%n webhooks were not delivered</source>
+        <translation>
+            <numerusform>%n webhook iletilemedi</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages were not delivered</source>
+        <translation>
+            <numerusform>%n mesaj iletilemedi</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Unknown refunds</source>
+        <translation>
+            <numerusform>%n Belirsiz iade</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Unknown withdrawals</source>
+        <translation>
+            <numerusform>%n Belirsiz para çekme</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payments without a response</source>
+        <translation>
+            <numerusform>%n ödeme yanıtsız kaldı</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Unknown payments</source>
+        <translation>
+            <numerusform>%n Belirsiz ödeme</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 dk</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 sa</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 g</translation>
+    </message>
+    <message>
+        <source>Unknown payment</source>
+        <translation>Belirsiz ödeme</translation>
+    </message>
+    <message>
+        <source>Unknown payment, listed in a file</source>
+        <translation>Belirsiz ödeme, dosyada var</translation>
+    </message>
+    <message>
+        <source>Unknown payment, not in the file</source>
+        <translation>Belirsiz ödeme, dosyada yok</translation>
+    </message>
+    <message>
+        <source>Unknown refund</source>
+        <translation>Belirsiz iade</translation>
+    </message>
+    <message>
+        <source>Unknown refund, listed in a file</source>
+        <translation>Belirsiz iade, dosyada var</translation>
+    </message>
+    <message>
+        <source>Unknown refund, not in the file</source>
+        <translation>Belirsiz iade, dosyada yok</translation>
+    </message>
+    <message>
+        <source>Unknown withdrawal</source>
+        <translation>Belirsiz para çekme</translation>
+    </message>
+    <message>
+        <source>Unknown payment, probably charged</source>
+        <translation>Belirsiz ödeme, çekilmiş olabilir</translation>
+    </message>
+    <message>
+        <source>A charge probably belongs to a payment</source>
+        <translation>Tahsilat bir ödemeye ait olabilir</translation>
+    </message>
+    <message>
+        <source>Payout probably arrived</source>
+        <translation>Hakediş gelmiş olabilir</translation>
+    </message>
+    <message>
+        <source>Customer charged twice</source>
+        <translation>Müşteriden iki kez tahsil edildi</translation>
+    </message>
+    <message>
+        <source>Payout is late</source>
+        <translation>Hakediş gecikti</translation>
+    </message>
+    <message>
+        <source>Settlement file needs approval</source>
+        <translation>Mutabakat dosyası onay bekliyor</translation>
+    </message>
+    <message>
+        <source>Settlement file was quarantined</source>
+        <translation>Mutabakat dosyası karantinada</translation>
+    </message>
+    <message>
+        <source>A webhook was not delivered</source>
+        <translation>Bir webhook iletilemedi</translation>
+    </message>
+    <message>
+        <source>A message was not delivered</source>
+        <translation>Bir mesaj iletilemedi</translation>
+    </message>
+    <message>
+        <source>Refund failed</source>
+        <translation>İade başarısız</translation>
+    </message>
+    <message>
+        <source>Question from support</source>
+        <translation>Destekten soru</translation>
+    </message>
+    <message>
+        <source>Dispute</source>
+        <translation>İtiraz</translation>
+    </message>
+    <message>
+        <source>Dispute: %1</source>
+        <translation>İtiraz: %1</translation>
+    </message>
+    <message>
+        <source>%1 outage, %2 to %3</source>
+        <translation>%1 kesintisi, %2 – %3</translation>
+    </message>
+    <message>
+        <source>From support</source>
+        <translation>Destekten</translation>
+    </message>
+    <message>
+        <source>Case %1</source>
+        <translation>Vaka %1</translation>
+    </message>
+    <message>
+        <source>%1 late</source>
+        <translation>%1 gecikti</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>%1 kaldı</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>Geciken</translation>
+    </message>
+    <message>
+        <source>Due today</source>
+        <translation>Son günü bugün</translation>
+    </message>
+    <message>
+        <source>Later</source>
+        <translation>Daha sonra</translation>
+    </message>
+</context>
+<context>
     <name>ProfileColumns</name>
     <message>
         <source>Profile</source>
@@ -9711,33 +10424,6 @@
     </message>
 </context>
 <context>
-    <name>ProposalColumns</name>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>File line</source>
-        <translation>Dosya satırı</translation>
-    </message>
-    <message>
-        <source>Suggested match</source>
-        <translation>Önerilen eşleşme</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>Neden</translation>
-    </message>
-</context>
-<context>
     <name>ProposalWords</name>
     <message numerus="yes">
         <source>%n payouts</source>
@@ -9754,16 +10440,8 @@
         <translation>eşleştirmeyi reddetme (%1)</translation>
     </message>
     <message>
-        <source>The total matches, but so does another combination</source>
-        <translation>Toplam tutuyor, ancak tutan başka bir bileşim de var</translation>
-    </message>
-    <message>
-        <source>Same amount, close date</source>
-        <translation>Aynı tutar, yakın tarih</translation>
-    </message>
-    <message>
-        <source>Suggested</source>
-        <translation>Önerildi</translation>
+        <source>payout %1</source>
+        <translation>hakediş %1</translation>
     </message>
 </context>
 <context>
@@ -9801,10 +10479,6 @@
         <translation>%1, satır %2, bu tahsilatı iptal edilmiş gösteriyor.</translation>
     </message>
     <message>
-        <source>%1 covers its time and does not list it.</source>
-        <translation>%1 bu işlemin zamanını kapsıyor, ancak işlemi içermiyor.</translation>
-    </message>
-    <message>
         <source>This invoice has another payment of %1, made on %2: %3.</source>
         <translation>Bu faturanın %2 tarihli, %1 tutarında başka bir ödemesi var: %3.</translation>
     </message>
@@ -9835,6 +10509,22 @@
     <message>
         <source>On %1, the provider reported that it retried a refund of this payment and succeeded.</source>
         <translation>Sağlayıcı %1 tarihinde bu ödemenin bir iadesini yeniden denediğini ve denemenin başarılı olduğunu bildirdi.</translation>
+    </message>
+    <message>
+        <source>%1 covers that period, but does not list this operation.</source>
+        <translation>%1 o dönemi kapsıyor, ancak bu işlemi içermiyor.</translation>
+    </message>
+    <message>
+        <source>The provider declined this completed payment, and then retracted the decline.</source>
+        <translation>Sağlayıcı tamamlanmış bu ödemeyi reddetti, ardından reddi geri aldı.</translation>
+    </message>
+    <message>
+        <source>The provider declined this payment after it was completed.</source>
+        <translation>Sağlayıcı bu ödemeyi tamamlandıktan sonra reddetti.</translation>
+    </message>
+    <message>
+        <source>%1, line %2, lists %3.</source>
+        <translation>%1, satır %2: %3.</translation>
     </message>
 </context>
 <context>
@@ -9901,10 +10591,6 @@
     <message>
         <source>Metrics</source>
         <translation>Metrikler</translation>
-    </message>
-    <message>
-        <source>Inbox</source>
-        <translation>İş kutusu</translation>
     </message>
 </context>
 <context>
@@ -11297,6 +11983,10 @@
         <source>Payout %1</source>
         <translation>Hakediş %1</translation>
     </message>
+    <message>
+        <source>case number</source>
+        <translation>vaka numarası</translation>
+    </message>
 </context>
 <context>
     <name>ReferenceFields</name>
@@ -12082,6 +12772,10 @@
     <message>
         <source>Limit</source>
         <translation>Limit</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Tür</translation>
     </message>
 </context>
 <context>
@@ -13215,10 +13909,6 @@
         <translation>Tanımlı işyeri yok.</translation>
     </message>
     <message>
-        <source>Add…</source>
-        <translation>Ekle…</translation>
-    </message>
-    <message>
         <source>The merchant gets an API key, which is shown once.</source>
         <translation>İşyerinin API anahtarı yalnızca bir kez gösterilir.</translation>
     </message>
@@ -13343,14 +14033,6 @@
         <translation>Bakiye sıfır olmalıdır; kapanan hesap yeniden açılamaz. Sonradan gelen tutarlar askı hesabına aktarılır.</translation>
     </message>
     <message>
-        <source>Operators</source>
-        <translation>Operatörler</translation>
-    </message>
-    <message>
-        <source>No operators.</source>
-        <translation>Tanımlı operatör yok.</translation>
-    </message>
-    <message>
         <source>Ask the operator to change the password after signing in.</source>
         <translation>Operatörden ilk girişte parolasını değiştirmesini isteyin.</translation>
     </message>
@@ -13379,28 +14061,8 @@
         <translation>Operatörün tüm erişimi kaldırılır. Geçmiş işlemleri denetim kaydında kalır.</translation>
     </message>
     <message>
-        <source>Limits</source>
-        <translation>Limitler</translation>
-    </message>
-    <message>
-        <source>No limits.</source>
-        <translation>Tanımlı limit yok.</translation>
-    </message>
-    <message>
         <source>Change limit…</source>
         <translation>Limiti değiştir…</translation>
-    </message>
-    <message>
-        <source>Webhooks</source>
-        <translation>Webhook&apos;lar</translation>
-    </message>
-    <message>
-        <source>No webhooks.</source>
-        <translation>Tanımlı webhook yok.</translation>
-    </message>
-    <message>
-        <source>Add one to notify a merchant of its payments and refunds.</source>
-        <translation>Ödeme ve iadeleri işyerine bildirmek için webhook ekleyin.</translation>
     </message>
     <message>
         <source>The signing secret is shown once.</source>
@@ -13463,10 +14125,6 @@
         <translation>Sına…</translation>
     </message>
     <message>
-        <source>An engine sends one status inquiry, which moves no money. The result appears in the list.</source>
-        <translation>Bir motor, para hareketi yapmayan tek bir durum sorgusu gönderir. Sonuç listede görünür.</translation>
-    </message>
-    <message>
         <source>Event secret…</source>
         <translation>Bildirim anahtarı…</translation>
     </message>
@@ -13507,10 +14165,6 @@
         <translation>Şimdi çek…</translation>
     </message>
     <message>
-        <source>New rows appear as a file on the Reconciliation page.</source>
-        <translation>Yeni satırlar Mutabakat sayfasında dosya olarak görünür.</translation>
-    </message>
-    <message>
         <source>Fetch again…</source>
         <translation>Yeniden çek…</translation>
     </message>
@@ -13519,24 +14173,8 @@
         <translation>Bu günlerin eksik satırlarını, iptal edilmiş bir aktarımınkiler dahil, içe aktarır.</translation>
     </message>
     <message>
-        <source>Notifications</source>
-        <translation>Bildirimler</translation>
-    </message>
-    <message>
-        <source>No notification channels.</source>
-        <translation>Bildirim kanalı yok.</translation>
-    </message>
-    <message>
-        <source>Add a chat webhook or a mail server to receive alarms and waiting approvals.</source>
-        <translation>Alarmları ve bekleyen onayları almak için bir sohbet webhook&apos;u veya e-posta sunucusu ekleyin.</translation>
-    </message>
-    <message>
         <source>The channel receives alarms and waiting approvals, without customer data.</source>
         <translation>Kanala alarmlar ve bekleyen onaylar gönderilir; müşteri verisi gönderilmez.</translation>
-    </message>
-    <message>
-        <source>An engine sends a test message. The result appears in the list.</source>
-        <translation>Bir motor deneme iletisi gönderir. Sonuç listede görünür.</translation>
     </message>
     <message>
         <source>Unsent notifications are discarded.</source>
@@ -13575,16 +14213,91 @@
         <translation>Tam yetkili API anahtarı çalışmaya devam eder.</translation>
     </message>
     <message>
-        <source>An engine sends a test event. The result appears in the list.</source>
-        <translation>Bir motor deneme olayı gönderir. Sonuç listede görünür.</translation>
-    </message>
-    <message>
         <source>Resend events…</source>
         <translation>Olayları yeniden gönder…</translation>
     </message>
     <message>
         <source>All undelivered events are retried now, including parked ones.</source>
         <translation>Askıdakiler dahil, iletilmemiş tüm olaylar şimdi yeniden denenir.</translation>
+    </message>
+    <message>
+        <source>Add merchant…</source>
+        <translation>İşyeri ekle…</translation>
+    </message>
+    <message>
+        <source>Add provider…</source>
+        <translation>Sağlayıcı ekle…</translation>
+    </message>
+    <message>
+        <source>An engine sends one status inquiry, which moves no money. The result appears under Health.</source>
+        <translation>Bir motor, para hareketine yol açmayan tek bir durum sorgusu gönderir. Sonuç Sağlık altında görünür.</translation>
+    </message>
+    <message>
+        <source>New rows appear as one of the provider&apos;s settlement files.</source>
+        <translation>Yeni satırlar, sağlayıcının mutabakat dosyalarından biri olarak görünür.</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Operatör</translation>
+    </message>
+    <message>
+        <source>Add operator…</source>
+        <translation>Operatör ekle…</translation>
+    </message>
+    <message>
+        <source>Limit</source>
+        <translation>Limit</translation>
+    </message>
+    <message>
+        <source>Webhook</source>
+        <translation>Webhook</translation>
+    </message>
+    <message>
+        <source>Add webhook…</source>
+        <translation>Webhook ekle…</translation>
+    </message>
+    <message>
+        <source>An engine sends a test event. The result appears under Webhook.</source>
+        <translation>Bir motor deneme olayı gönderir. Sonuç Webhook altında görünür.</translation>
+    </message>
+    <message>
+        <source>Notification channel</source>
+        <translation>Bildirim kanalı</translation>
+    </message>
+    <message>
+        <source>Add notification channel…</source>
+        <translation>Bildirim kanalı ekle…</translation>
+    </message>
+    <message>
+        <source>An engine sends a test message. The result appears with the channel&apos;s settings.</source>
+        <translation>Bir motor deneme iletisi gönderir. Sonuç kanalın ayarlarıyla birlikte görünür.</translation>
+    </message>
+</context>
+<context>
+    <name>SetupSource</name>
+    <message>
+        <source>A quotation mark is not closed.</source>
+        <translation>Bir tırnak işareti kapatılmamış.</translation>
+    </message>
+    <message>
+        <source>Enter a name, or kind:operator, kind:channel or kind:limit.</source>
+        <translation>Bir ad ya da kind:operator, kind:channel veya kind:limit yazın.</translation>
+    </message>
+    <message>
+        <source>Operators</source>
+        <translation>Operatörler</translation>
+    </message>
+    <message>
+        <source>Notification channels</source>
+        <translation>Bildirim kanalları</translation>
+    </message>
+    <message>
+        <source>Limits</source>
+        <translation>Limitler</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Tür</translation>
     </message>
 </context>
 <context>
@@ -13943,6 +14656,22 @@
             <numerusform>%n işe not eklendi.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>dismiss %1</source>
+        <comment>payments</comment>
+        <translation>%1 kapatma</translation>
+    </message>
+    <message>
+        <source>send %1 to operations</source>
+        <comment>a payment</comment>
+        <translation>%1 operasyona iletme</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n dismissed.</source>
+        <translation>
+            <numerusform>%n kayıt kapatıldı.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>WithdrawalReview</name>
@@ -14008,6 +14737,13 @@
     <message>
         <source>Resend</source>
         <translation>Yeniden gönder</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::ActionBar</name>
+    <message>
+        <source>More</source>
+        <translation>Diğer</translation>
     </message>
 </context>
 <context>
@@ -14083,6 +14819,10 @@
     <message>
         <source>Resume withdrawals and refunds…</source>
         <translation>Para çekme ve iadeleri sürdür…</translation>
+    </message>
+    <message>
+        <source>Alarms: %1, level %2</source>
+        <translation>Alarm: %1, düzey %2</translation>
     </message>
 </context>
 <context>
@@ -14383,6 +15123,10 @@
         <source>Search ID, key, invoice, customer, amount, account</source>
         <translation>Ödeme, anahtar, fatura, müşteri, tutar, hesap ara</translation>
     </message>
+    <message>
+        <source>Key, invoice, customer, merchant or page</source>
+        <translation>Anahtar, fatura, müşteri, işyeri, sayfa</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::FindResults</name>
@@ -14562,6 +15306,18 @@
         <source>Cancel</source>
         <translation>Vazgeç</translation>
     </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Girdiğiniz bilgiler silinsin mi?</translation>
+    </message>
+    <message>
+        <source>Keep editing</source>
+        <translation>Düzenlemeye devam et</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Sil</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::HelpWindow</name>
@@ -14708,6 +15464,10 @@
         <source>%1: %2 or more</source>
         <translation>%1: en az %2</translation>
     </message>
+    <message>
+        <source>Filter by this value</source>
+        <translation>Bu değere göre filtrele</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::ListSource</name>
@@ -14725,6 +15485,26 @@
     <message>
         <source>Connection: %1</source>
         <translation>Bağlantı: %1</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::LockBand</name>
+    <message>
+        <source>Not connected. Alarms and counts are not known.</source>
+        <translation>Bağlantı yok. Alarmlar ve sayılar bilinmiyor.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a page, its count</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No alarms.</source>
+        <translation>Alarm yok.</translation>
+    </message>
+    <message>
+        <source>Alarm level %1. Alarms: %2, of which new: %3.</source>
+        <translation>Alarm düzeyi %1. Alarm sayısı: %2, yeni olan: %3.</translation>
     </message>
 </context>
 <context>
@@ -14839,6 +15619,13 @@
     <message>
         <source>Another database…</source>
         <translation>Başka bir veritabanı…</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::MessageBand</name>
+    <message>
+        <source>Close</source>
+        <translation>Kapat</translation>
     </message>
 </context>
 <context>
@@ -15048,22 +15835,6 @@
         <translation>Bağlantı yok. Şu anda talep oluşturulamaz.</translation>
     </message>
     <message>
-        <source>A request for this payment is already open.</source>
-        <translation>Bu ödeme için zaten açık bir talep var.</translation>
-    </message>
-    <message>
-        <source>A request is already pending approval.</source>
-        <translation>Zaten onay bekleyen bir talep var.</translation>
-    </message>
-    <message>
-        <source>The payment is fully refunded.</source>
-        <translation>Ödemenin tamamı iade edildi.</translation>
-    </message>
-    <message>
-        <source>Nothing is left to refund.</source>
-        <translation>İade edilecek tutar kalmadı.</translation>
-    </message>
-    <message>
         <source>Inquire now</source>
         <translation>Sorgula</translation>
     </message>
@@ -15096,10 +15867,6 @@
         <translation>Müşteriyi aç</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>Diğer</translation>
-    </message>
-    <message>
         <source>Add note…</source>
         <translation>Not ekle…</translation>
     </message>
@@ -15124,8 +15891,68 @@
         <translation>Tarayıcı olmadığı için bağlantı kopyalandı.</translation>
     </message>
     <message>
-        <source>This provider&apos;s page can be canceled only after a failed attempt. It expires by itself.</source>
-        <translation>Bu sağlayıcının sayfası yalnızca başarısız bir denemeden sonra iptal edilebilir. Süresi kendiliğinden dolar.</translation>
+        <source>Request match…</source>
+        <translation>Eşleştirme iste…</translation>
+    </message>
+    <message>
+        <source>Refund the extra charge…</source>
+        <translation>Fazla tahsilatı iade et…</translation>
+    </message>
+    <message>
+        <source>Answer support…</source>
+        <translation>Desteği yanıtla…</translation>
+    </message>
+    <message>
+        <source>Dismiss…</source>
+        <translation>Kapat…</translation>
+    </message>
+    <message>
+        <source>Send to operations…</source>
+        <translation>Operasyona ilet…</translation>
+    </message>
+    <message>
+        <source>Refund again…</source>
+        <translation>Yeniden iade et…</translation>
+    </message>
+    <message>
+        <source>Send to operations</source>
+        <translation>Operasyona ilet</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>İlet</translation>
+    </message>
+    <message>
+        <source>Answer support</source>
+        <translation>Desteği yanıtlayın</translation>
+    </message>
+    <message>
+        <source>Support can read this note. The payment leaves the inbox.</source>
+        <translation>Destek bu notu okuyabilir. Ödeme iş kutusundan çıkar.</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>Yanıtla</translation>
+    </message>
+    <message>
+        <source>Dismiss the failed refund</source>
+        <translation>Başarısız iadeyi kapatın</translation>
+    </message>
+    <message>
+        <source>Say why the refund is not repeated. No money moves.</source>
+        <translation>İadenin neden yinelenmediğini yazın. Para hareketi olmaz.</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Kapat</translation>
+    </message>
+    <message>
+        <source>The payment is in operations&apos; inbox.</source>
+        <translation>Ödeme operasyonun iş kutusunda.</translation>
+    </message>
+    <message>
+        <source>invoice %1</source>
+        <translation>fatura %1</translation>
     </message>
 </context>
 <context>
@@ -15196,6 +16023,14 @@
         <source>corrected</source>
         <translation>düzeltildi</translation>
     </message>
+    <message>
+        <source>A refund of %1 failed, so the customer has not received it.</source>
+        <translation>%1 tutarındaki iade başarısız oldu; müşteri parayı almadı.</translation>
+    </message>
+    <message>
+        <source>Support has sent this payment to operations.</source>
+        <translation>Destek bu ödemeyi operasyona iletti.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::RecordTable</name>
@@ -15217,6 +16052,14 @@
         <translation>
             <numerusform>%n yeni kaydı göster</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Copy value</source>
+        <translation>Değeri kopyala</translation>
+    </message>
+    <message>
+        <source>Copy selected rows</source>
+        <translation>Seçili satırları kopyala</translation>
     </message>
 </context>
 <context>
@@ -16329,10 +17172,6 @@
         <translation>Aksi yönde kanıt yok.</translation>
     </message>
     <message>
-        <source>Changed since the request, and will be skipped: %1.</source>
-        <translation>Talepten sonra değişen ve atlanacak olan: %1.</translation>
-    </message>
-    <message>
         <source>Left out: %1.</source>
         <translation>Kapsam dışı: %1.</translation>
     </message>
@@ -16368,13 +17207,36 @@
         <source>Include</source>
         <translation>Dahil et</translation>
     </message>
+    <message>
+        <source>Changed since the request, and no longer included: %1.</source>
+        <translation>Talepten sonra değişen ve artık kapsamda olmayan: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::actions::CloseBalances</name>
+    <message>
+        <source>Total in %1</source>
+        <comment>a currency</comment>
+        <translation>%1 toplamı</translation>
+    </message>
+    <message>
+        <source>Debit %1, credit %2</source>
+        <translation>Borç %1, alacak %2</translation>
+    </message>
+    <message>
+        <source>Trial balance</source>
+        <translation>Mizan</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::actions::EffectSummary</name>
+    <message>
+        <source>If finance approves</source>
+        <translation>Finans onaylarsa</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::actions::ReasonDialog</name>
-    <message>
-        <source>Reject %1</source>
-        <translation>Reddet: %1</translation>
-    </message>
     <message>
         <source>Reject request</source>
         <translation>Talebi reddet</translation>
@@ -16382,10 +17244,6 @@
     <message>
         <source>Send back request</source>
         <translation>Talebi geri gönder</translation>
-    </message>
-    <message>
-        <source>%1, requested by %2. No money is moved.</source>
-        <translation>%1, talep eden %2. Para hareketi olmaz.</translation>
     </message>
     <message>
         <source>Reason for rejection</source>
@@ -16400,12 +17258,16 @@
         <translation>Geri gönder: %1</translation>
     </message>
     <message>
-        <source>%1, requested by %2. It fails, and its amount is released.</source>
-        <translation>%1, talep eden: %2. İşlem başarısız olur ve blokesi kaldırılır.</translation>
-    </message>
-    <message>
         <source>Enter a comment.</source>
         <translation>Açıklama girin.</translation>
+    </message>
+    <message>
+        <source>Requested by %2: %1. It fails, and its amount is released.</source>
+        <translation>%2 talep etti: %1. İşlem başarısız olur ve blokesi çözülür.</translation>
+    </message>
+    <message>
+        <source>Requested by %2: %1. No money is moved.</source>
+        <translation>%2 talep etti: %1. Para hareketi olmaz.</translation>
     </message>
 </context>
 <context>
@@ -16433,11 +17295,6 @@
     <message>
         <source>engine</source>
         <translation>motor</translation>
-    </message>
-    <message>
-        <source>Approve %1</source>
-        <comment>what is approved, with amount and object</comment>
-        <translation>Onayla: %1</translation>
     </message>
     <message>
         <source>Nothing was changed.</source>
@@ -16594,16 +17451,16 @@
         <translation>Aynı para çekme</translation>
     </message>
     <message>
-        <source>Trial balance</source>
-        <translation>Mizan</translation>
-    </message>
-    <message>
         <source>Edit and resubmit…</source>
         <translation>Düzenle ve yeniden gönder…</translation>
     </message>
     <message>
         <source>To sign in as finance1, open the menu at the top right.</source>
         <translation>finance1 olarak oturum açmak için sağ üstteki menüyü açın.</translation>
+    </message>
+    <message>
+        <source>Approve</source>
+        <translation>Onayla</translation>
     </message>
 </context>
 <context>
@@ -16675,10 +17532,6 @@
     <message>
         <source>Comment for the approver</source>
         <translation>Onaycı için açıklama</translation>
-    </message>
-    <message>
-        <source>Summary and source of the evidence</source>
-        <translation>Kanıtın özeti ve kaynağı</translation>
     </message>
     <message>
         <source>Preview</source>
@@ -16765,10 +17618,6 @@
         <translation>Kanıt türünü seçin.</translation>
     </message>
     <message>
-        <source>Describe the evidence or attach a file.</source>
-        <translation>Kanıtı açıklayın veya dosya ekleyin.</translation>
-    </message>
-    <message>
         <source>Amount</source>
         <translation>Tutar</translation>
     </message>
@@ -16787,6 +17636,10 @@
     <message>
         <source>The list shows why.</source>
         <translation>Nedenleri listede görebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>What the evidence says, and its source</source>
+        <translation>Kanıtın içeriği ve kaynağı</translation>
     </message>
 </context>
 <context>
@@ -17472,8 +18325,8 @@
         <translation>Motorlar</translation>
     </message>
     <message>
-        <source>and their database</source>
-        <translation>ve veritabanı</translation>
+        <source>all engines and the database</source>
+        <translation>tüm motorlar ve veritabanı</translation>
     </message>
 </context>
 <context>
@@ -17502,24 +18355,12 @@
         <translation>devir notu ekleme</translation>
     </message>
     <message>
-        <source>Nothing is waiting.</source>
-        <translation>Bekleyen iş yok.</translation>
-    </message>
-    <message>
-        <source>The next shift starts with no open work.</source>
-        <translation>Sonraki vardiyaya açık iş kalmıyor.</translation>
-    </message>
-    <message>
         <source>Nothing in this period.</source>
         <translation>Bu dönemde kayıt yok.</translation>
     </message>
     <message>
         <source>Choose an earlier time to see more.</source>
         <translation>Daha fazlası için daha erken bir zaman seçin.</translation>
-    </message>
-    <message>
-        <source>Still waiting</source>
-        <translation>Bekleyen</translation>
     </message>
     <message>
         <source>Opened</source>
@@ -17552,6 +18393,10 @@
     <message>
         <source>Handover</source>
         <translation>Devir</translation>
+    </message>
+    <message>
+        <source>Show what still waits</source>
+        <translation>Hâlâ bekleyenleri göster</translation>
     </message>
 </context>
 <context>
@@ -17760,6 +18605,249 @@
 <context>
     <name>tekil::ui::inbox::InboxPage</name>
     <message>
+        <source>All</source>
+        <translation>Tümü</translation>
+    </message>
+    <message>
+        <source>No items match.</source>
+        <translation>Eşleşen iş yok.</translation>
+    </message>
+    <message>
+        <source>Clear the filter to see all items.</source>
+        <translation>Tüm işleri görmek için filtreyi temizleyin.</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Tümünü göster</translation>
+    </message>
+    <message>
+        <source>Nothing is waiting.</source>
+        <translation>Bekleyen iş yok.</translation>
+    </message>
+    <message>
+        <source>Work that needs an operator appears here.</source>
+        <translation>Operatör gerektiren işler burada görünür.</translation>
+    </message>
+    <message>
+        <source>Inbox</source>
+        <translation>İş kutusu</translation>
+    </message>
+    <message>
+        <source>Views and filters</source>
+        <translation>Görünümler ve filtreler</translation>
+    </message>
+    <message>
+        <source>Resolved cases</source>
+        <translation>Çözülen vakalar</translation>
+    </message>
+    <message>
+        <source>Shift handover</source>
+        <translation>Vardiya devri</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Dışa aktar…</translation>
+    </message>
+    <message>
+        <source>%1 selected: %2</source>
+        <translation>%1 seçili: %2</translation>
+    </message>
+    <message>
+        <source>Another tab has matching items.</source>
+        <translation>Başka bir sekmede eşleşen kayıtlar var.</translation>
+    </message>
+    <message>
+        <source>Clear filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>Nothing is waiting for you.</source>
+        <translation>Sizi bekleyen iş yok.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n items wait for others.</source>
+        <translation>
+            <numerusform>%n kayıt başkalarını bekliyor.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing is waiting for others.</source>
+        <translation>Başkalarını bekleyen iş yok.</translation>
+    </message>
+    <message>
+        <source>For me</source>
+        <translation>Bende</translation>
+    </message>
+    <message>
+        <source>Waiting for others</source>
+        <translation>Başkalarında</translation>
+    </message>
+    <message>
+        <source>Whose work</source>
+        <translation>Kimin işi</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filtre</translation>
+    </message>
+    <message>
+        <source>Views, handover and export</source>
+        <translation>Görünümler, devir ve dışa aktarma</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::inbox::InboxSource</name>
+    <message>
+        <source>Age</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Neden</translation>
+    </message>
+    <message>
+        <source>Deadline</source>
+        <translation>Son tarih</translation>
+    </message>
+    <message>
+        <source>Assignee</source>
+        <translation>Sorumlu</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rol</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Next inquiry</source>
+        <translation>Sonraki sorgu</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Inquiries</source>
+        <translation>Sorgu</translation>
+    </message>
+    <message>
+        <source>Idempotency key</source>
+        <translation>Idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>Last inquiry</source>
+        <translation>Son sorgu</translation>
+    </message>
+    <message>
+        <source>Suggested match</source>
+        <translation>Önerilen eşleşme</translation>
+    </message>
+    <message>
+        <source>In a file</source>
+        <translation>Dosyada var</translation>
+    </message>
+    <message>
+        <source>Not in the file</source>
+        <translation>Dosyada yok</translation>
+    </message>
+    <message>
+        <source>Similar line</source>
+        <translation>Benzer satır</translation>
+    </message>
+    <message>
+        <source>No file yet</source>
+        <translation>Henüz dosya yok</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Kanıt</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::inbox::OutagePanel</name>
+    <message>
+        <source>Inquire now</source>
+        <translation>Sorgula</translation>
+    </message>
+    <message>
+        <source>Resolve</source>
+        <translation>Sonuçlandır</translation>
+    </message>
+    <message>
+        <source>Show on the Unknown page</source>
+        <translation>Belirsiz sayfasında göster</translation>
+    </message>
+    <message>
+        <source>Get their outcomes from the provider, then resolve them together.</source>
+        <translation>Sonuçları sağlayıcıdan öğrenin, sonra birlikte çözün.</translation>
+    </message>
+    <message>
+        <source>Nothing selected.</source>
+        <translation>Kayıt seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list.</source>
+        <translation>Listeden seçin.</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <comment>how long</comment>
+        <translation>%1 süredir</translation>
+    </message>
+    <message>
+        <source>Actions apply to %1 of them at a time.</source>
+        <translation>İşlemler her seferinde %1 tanesine uygulanır.</translation>
+    </message>
+    <message>
+        <source>And %1 more.</source>
+        <translation>%1 tane daha var.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::inbox::ProblemSource</name>
+    <message>
+        <source>Problem</source>
+        <translation>Sorun</translation>
+    </message>
+    <message>
+        <source>Cases</source>
+        <translation>Vaka</translation>
+    </message>
+    <message>
+        <source>Parked messages</source>
+        <translation>Askıdaki mesajlar</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Yapılacak işlem</translation>
+    </message>
+    <message>
+        <source>Items</source>
+        <translation>Kayıt sayısı</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Başlangıç</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::inbox::UnknownPage</name>
+    <message>
         <source>Oldest first</source>
         <translation>Eskiden yeniye</translation>
     </message>
@@ -17868,14 +18956,6 @@
         <translation>Sağlayıcıda bekleyen işlemler, geciktiklerinde burada görünür.</translation>
     </message>
     <message>
-        <source>Nothing is waiting.</source>
-        <translation>Bekleyen iş yok.</translation>
-    </message>
-    <message>
-        <source>Work that needs an operator appears here.</source>
-        <translation>Operatör gerektiren işler burada görünür.</translation>
-    </message>
-    <message>
         <source>Oldest %1 of %2</source>
         <translation>%2 işlemin en eski %1 tanesi</translation>
     </message>
@@ -17892,14 +18972,6 @@
     <message>
         <source>Select items or a cause.</source>
         <translation>İş veya bir neden seçin.</translation>
-    </message>
-    <message>
-        <source>The request awaits approval.</source>
-        <translation>Talep onay bekliyor.</translation>
-    </message>
-    <message>
-        <source>Follow it on the Approvals page.</source>
-        <translation>Onaylar sayfasından izleyebilirsiniz.</translation>
     </message>
     <message>
         <source>Nothing was changed.</source>
@@ -17924,112 +18996,6 @@
     <message>
         <source>Unknown</source>
         <translation>Belirsiz</translation>
-    </message>
-    <message>
-        <source>Inbox</source>
-        <translation>İş kutusu</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::inbox::InboxSource</name>
-    <message>
-        <source>Age</source>
-        <translation>Süre</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Kind</source>
-        <translation>Tür</translation>
-    </message>
-    <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
-    </message>
-    <message>
-        <source>Cause</source>
-        <translation>Neden</translation>
-    </message>
-    <message>
-        <source>Deadline</source>
-        <translation>Son tarih</translation>
-    </message>
-    <message>
-        <source>Assignee</source>
-        <translation>Sorumlu</translation>
-    </message>
-    <message>
-        <source>Role</source>
-        <translation>Rol</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Next inquiry</source>
-        <translation>Sonraki sorgu</translation>
-    </message>
-    <message>
-        <source>Merchant</source>
-        <translation>İşyeri</translation>
-    </message>
-    <message>
-        <source>Inquiries</source>
-        <translation>Sorgu</translation>
-    </message>
-    <message>
-        <source>Idempotency key</source>
-        <translation>Idempotency anahtarı</translation>
-    </message>
-    <message>
-        <source>Last inquiry</source>
-        <translation>Son sorgu</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::inbox::ItemPanel</name>
-    <message>
-        <source>This item no longer waits.</source>
-        <translation>Bu iş artık beklemiyor.</translation>
-    </message>
-    <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
-    </message>
-    <message>
-        <source>Merchant</source>
-        <translation>İşyeri</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Waiting since</source>
-        <translation>Bekleme başlangıcı</translation>
-    </message>
-    <message>
-        <source>Deadline</source>
-        <translation>Son tarih</translation>
-    </message>
-    <message>
-        <source>Role</source>
-        <translation>Rol</translation>
-    </message>
-    <message>
-        <source>Assignee</source>
-        <translation>Sorumlu</translation>
-    </message>
-    <message>
-        <source>Unassigned</source>
-        <translation>Atanmadı</translation>
-    </message>
-    <message>
-        <source>Open item</source>
-        <translation>Kalemi aç</translation>
     </message>
 </context>
 <context>
@@ -18579,6 +19545,20 @@
         <source>Reference</source>
         <translation>Referans</translation>
     </message>
+    <message numerus="yes">
+        <source>Resend %n messages</source>
+        <translation>
+            <numerusform>%n mesajı yeniden gönder</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resend</source>
+        <translation>Yeniden gönder</translation>
+    </message>
+    <message>
+        <source>Discard…</source>
+        <translation>Sil…</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::messages::MessageSource</name>
@@ -18672,9 +19652,6 @@
         <source>Messages</source>
         <translation>Mesajlar</translation>
     </message>
-</context>
-<context>
-    <name>tekil::ui::messages::MessagesPanel</name>
     <message>
         <source>Selected: %1</source>
         <translation>Seçili: %1</translation>
@@ -18684,8 +19661,12 @@
         <translation>%1 filtresine uyan mesaj yok.</translation>
     </message>
     <message>
-        <source>A message is parked when its automatic retries run out.</source>
-        <translation>Otomatik denemeleri tükenen mesajlar askıya alınır.</translation>
+        <source>Clear filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>No waiting messages.</source>
+        <translation>Bekleyen mesaj yok.</translation>
     </message>
     <message>
         <source>Delivered webhooks appear in each payment&apos;s timeline.</source>
@@ -18708,36 +19689,12 @@
         <translation>Filtreye uyanları dene…</translation>
     </message>
     <message>
-        <source>Discard…</source>
-        <translation>Sil…</translation>
-    </message>
-    <message>
-        <source>Select at most %1 messages.</source>
-        <translation>En çok %1 mesaj seçin.</translation>
-    </message>
-    <message>
-        <source>Parked</source>
-        <translation>Askıda</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation>Bekliyor</translation>
-    </message>
-    <message>
         <source>Filter, for example %1</source>
         <translation>Filtre, örneğin %1</translation>
     </message>
     <message>
-        <source>Clear filter</source>
-        <translation>Filtreyi temizle</translation>
-    </message>
-    <message>
-        <source>No parked messages.</source>
-        <translation>Askıda mesaj yok.</translation>
-    </message>
-    <message>
-        <source>No waiting messages.</source>
-        <translation>Bekleyen mesaj yok.</translation>
+        <source>Select at most %1 messages.</source>
+        <translation>En çok %1 mesaj seçin.</translation>
     </message>
     <message>
         <source>No message selected.</source>
@@ -19470,6 +20427,14 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::payments::PaymentSource</name>
+    <message>
+        <source>%1, money held</source>
+        <comment>a status</comment>
+        <translation>%1, para blokede</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::payments::PaymentsPage</name>
     <message>
         <source>Payments</source>
@@ -19726,84 +20691,9 @@
         <source>withdrawal %1</source>
         <translation>para çekme %1</translation>
     </message>
-</context>
-<context>
-    <name>tekil::ui::reconciliation::CasesPanel</name>
     <message>
-        <source>Cases</source>
-        <translation>Vakalar</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>Açık</translation>
-    </message>
-    <message>
-        <source>Overdue</source>
-        <translation>Geciken</translation>
-    </message>
-    <message>
-        <source>Resolved</source>
-        <translation>Sonuçlanan</translation>
-    </message>
-    <message>
-        <source>No open cases.</source>
-        <translation>Açık vaka yok.</translation>
-    </message>
-    <message>
-        <source>Show open cases</source>
-        <translation>Açık vakaları göster</translation>
-    </message>
-    <message>
-        <source>Assigned to me</source>
-        <translation>Bana atanan</translation>
-    </message>
-    <message>
-        <source>The ledger matches the imported provider data.</source>
-        <translation>Defter, içe aktarılan sağlayıcı verileriyle tutuyor.</translation>
-    </message>
-    <message>
-        <source>No resolved cases yet.</source>
-        <translation>Henüz sonuçlanan vaka yok.</translation>
-    </message>
-    <message>
-        <source>No overdue cases.</source>
-        <translation>Geciken vaka yok.</translation>
-    </message>
-    <message>
-        <source>No cases are assigned to you.</source>
-        <translation>Size atanmış vaka yok.</translation>
-    </message>
-    <message>
-        <source>Case not found.</source>
-        <translation>Vaka bulunamadı.</translation>
-    </message>
-    <message>
-        <source>Request submitted. Another operator must approve it.</source>
-        <translation>Talep onaya gönderildi. Başka bir operatörün onayı gerekiyor.</translation>
-    </message>
-    <message>
-        <source>Case filter</source>
-        <translation>Vaka filtresi</translation>
-    </message>
-    <message>
-        <source>No settlement file has been imported yet.</source>
-        <translation>Henüz mutabakat dosyası aktarılmadı.</translation>
-    </message>
-    <message>
-        <source>Drop a file on this window, or press Ctrl+O.</source>
-        <translation>Dosyayı bu pencereye sürükleyin veya Ctrl+O tuşlarına basın.</translation>
-    </message>
-    <message>
-        <source>No case matches this filter.</source>
-        <translation>Bu filtreyle eşleşen vaka yok.</translation>
-    </message>
-    <message>
-        <source>Clear filter</source>
-        <translation>Filtreyi temizle</translation>
-    </message>
-    <message>
-        <source>field:value, for example type:duplicate_charge or merchant:shop</source>
-        <translation>alan:değer, örneğin type:duplicate_charge veya merchant:shop</translation>
+        <source>Resolve</source>
+        <translation>Sonuçlandır</translation>
     </message>
 </context>
 <context>
@@ -19921,6 +20811,45 @@
     <message>
         <source>Reference</source>
         <translation>Referans</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::reconciliation::Comparison</name>
+    <message>
+        <source>Time</source>
+        <translation>Zaman</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Tarih</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Order</source>
+        <translation>Sipariş</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Bank statement, line %1</source>
+        <translation>Banka ekstresi, satır %1</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, satır %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 in Tekil, %3 in the file</source>
+        <translation>%1: Tekil&apos;de %2, dosyada %3</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>eksik</translation>
     </message>
 </context>
 <context>
@@ -20611,6 +21540,18 @@
         <source>Amount</source>
         <translation>Tutar</translation>
     </message>
+    <message>
+        <source>A bank deposit probably is this payout: %1.</source>
+        <translation>Bir hesap girişi büyük olasılıkla bu hakediş: %1.</translation>
+    </message>
+    <message>
+        <source>Compare with the deposit</source>
+        <translation>Hesap girişiyle karşılaştır</translation>
+    </message>
+    <message>
+        <source>Import a statement…</source>
+        <translation>Ekstre içe aktar…</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::PayoutsPanel</name>
@@ -20843,102 +21784,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::reconciliation::ProposalDetail</name>
-    <message>
-        <source>%1, line %2</source>
-        <comment>a file&apos;s name</comment>
-        <translation>%1, satır %2</translation>
-    </message>
-    <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
-    </message>
-    <message>
-        <source>No suggestion selected.</source>
-        <translation>Öneri seçilmedi.</translation>
-    </message>
-    <message>
-        <source>Select one in the list.</source>
-        <translation>Listeden seçin.</translation>
-    </message>
-    <message>
-        <source>Suggested</source>
-        <translation>Önerildi</translation>
-    </message>
-    <message>
-        <source>Possible match: %1.</source>
-        <comment>a payment, or payouts</comment>
-        <translation>Olası eşleşme: %1.</translation>
-    </message>
-    <message>
-        <source>The match takes effect after maker-checker approval.</source>
-        <translation>Eşleştirme çift onaydan sonra geçerli olur.</translation>
-    </message>
-    <message>
-        <source>Date</source>
-        <translation>Tarih</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>Dosya</translation>
-    </message>
-    <message>
-        <source>Tekil</source>
-        <translation>Tekil</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::reconciliation::ProposalsPanel</name>
-    <message>
-        <source>Confirm…</source>
-        <translation>Eşleştir…</translation>
-    </message>
-    <message>
-        <source>Open payment</source>
-        <translation>Ödemeyi aç</translation>
-    </message>
-    <message>
-        <source>No suggested matches.</source>
-        <translation>Eşleştirme önerisi yok.</translation>
-    </message>
-    <message>
-        <source>Exact matches are applied automatically.</source>
-        <translation>Kesin eşleşmeler otomatik olarak işlenir.</translation>
-    </message>
-    <message>
-        <source>Select a suggestion.</source>
-        <translation>Bir öneri seçin.</translation>
-    </message>
-    <message>
-        <source>A request is already pending approval.</source>
-        <translation>Zaten onay bekleyen bir talep var.</translation>
-    </message>
-    <message>
-        <source>Request submitted. Another operator must approve it.</source>
-        <translation>Talep onaya gönderildi. Başka bir operatörün onayı gerekiyor.</translation>
-    </message>
-    <message>
-        <source>Reject match</source>
-        <translation>Eşleştirmeyi reddet</translation>
-    </message>
-    <message>
-        <source>This match will not be suggested again.</source>
-        <translation>Bu eşleştirme bir daha önerilmez.</translation>
-    </message>
-    <message>
-        <source>Reject</source>
-        <translation>Reddet</translation>
-    </message>
-    <message>
-        <source>Reject…</source>
-        <translation>Reddet…</translation>
-    </message>
-    <message>
-        <source>Suggestions</source>
-        <translation>Öneriler</translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::reconciliation::ReconciliationPage</name>
     <message>
         <source>Reconciliation</source>
@@ -20953,11 +21798,6 @@
     <message>
         <source>Import settlement files</source>
         <translation>Mutabakat dosyalarını içe aktar</translation>
-    </message>
-    <message>
-        <source>%1 at risk</source>
-        <comment>an amount</comment>
-        <translation>riskteki tutar %1</translation>
     </message>
     <message>
         <source>Import…</source>
@@ -20979,11 +21819,133 @@
         <source>Preview</source>
         <translation>Önizle</translation>
     </message>
-    <message numerus="yes">
-        <source>%n open cases</source>
-        <translation>
-            <numerusform>%n açık vaka</numerusform>
-        </translation>
+</context>
+<context>
+    <name>tekil::ui::reconciliation::SuggestionPanel</name>
+    <message>
+        <source>This suggestion no longer exists.</source>
+        <translation>Bu öneri artık yok.</translation>
+    </message>
+    <message>
+        <source>No suggestion selected.</source>
+        <translation>Öneri seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list.</source>
+        <translation>Listeden seçin.</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <comment>how long</comment>
+        <translation>%1 süredir</translation>
+    </message>
+    <message>
+        <source>customer %1</source>
+        <translation>müşteri %1</translation>
+    </message>
+    <message>
+        <source>Suggested</source>
+        <translation>Önerildi</translation>
+    </message>
+    <message>
+        <source>Deposit for %1</source>
+        <translation>%1 için hesap girişi</translation>
+    </message>
+    <message>
+        <source>A request is pending approval.</source>
+        <translation>Onay bekleyen bir talep var.</translation>
+    </message>
+    <message>
+        <source>This match was approved.</source>
+        <translation>Bu eşleşme onaylandı.</translation>
+    </message>
+    <message>
+        <source>This match was rejected.</source>
+        <translation>Bu eşleşme reddedildi.</translation>
+    </message>
+    <message>
+        <source>This suggestion no longer applies.</source>
+        <translation>Bu öneri artık geçerli değil.</translation>
+    </message>
+    <message>
+        <source>A bank deposit probably is this payout.</source>
+        <translation>Bir hesap girişi büyük olasılıkla bu hakediş.</translation>
+    </message>
+    <message>
+        <source>Other payouts add up to the same amount.</source>
+        <translation>Başka hakedişlerin toplamı da aynı tutarı veriyor.</translation>
+    </message>
+    <message>
+        <source>It does not name the payout. No other payout is suggested.</source>
+        <translation>Giriş hakedişi belirtmiyor. Başka hakediş önerilmiyor.</translation>
+    </message>
+    <message>
+        <source>A settlement line probably is this charge.</source>
+        <translation>Bir mutabakat satırı büyük olasılıkla bu tahsilat.</translation>
+    </message>
+    <message>
+        <source>Other payments fit it too. Check with the provider first.</source>
+        <translation>Başka ödemeler de uyuyor. Önce sağlayıcıya sorun.</translation>
+    </message>
+    <message>
+        <source>It does not name the payment. No other payment is suggested.</source>
+        <translation>Satır ödemeyi belirtmiyor. Başka ödeme önerilmiyor.</translation>
+    </message>
+    <message>
+        <source>%1 imported</source>
+        <translation>%1 içe aktarıldı</translation>
+    </message>
+    <message>
+        <source>Note from %1: %2</source>
+        <translation>%1 notu: %2</translation>
+    </message>
+    <message>
+        <source>Hidden for your role.</source>
+        <translation>Görüntüleme yetkiniz yok.</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Geçmiş</translation>
+    </message>
+    <message>
+        <source>Open the payout</source>
+        <translation>Hakedişi aç</translation>
+    </message>
+    <message>
+        <source>Open the full record</source>
+        <translation>Kaydın tamamını aç</translation>
+    </message>
+    <message>
+        <source>Request match, %1</source>
+        <translation>Eşleştirme iste, %1</translation>
+    </message>
+    <message>
+        <source>Not this deposit</source>
+        <translation>Bu giriş değil</translation>
+    </message>
+    <message>
+        <source>Not this charge</source>
+        <translation>Bu tahsilat değil</translation>
+    </message>
+    <message>
+        <source>Open case</source>
+        <translation>Vakayı aç</translation>
+    </message>
+    <message>
+        <source>Open file</source>
+        <translation>Dosyayı aç</translation>
+    </message>
+    <message>
+        <source>Reject match</source>
+        <translation>Eşleştirmeyi reddet</translation>
+    </message>
+    <message>
+        <source>This match will not be suggested again.</source>
+        <translation>Bu eşleştirme bir daha önerilmez.</translation>
+    </message>
+    <message>
+        <source>Reject</source>
+        <translation>Reddet</translation>
     </message>
 </context>
 <context>
@@ -21203,6 +22165,154 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::setup::PartySummary</name>
+    <message>
+        <source>Responding</source>
+        <translation>Yanıt veriyor</translation>
+    </message>
+    <message>
+        <source>No engine has called it recently</source>
+        <translation>Yakın zamanda hiçbir motor çağırmadı</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Devre dışı</translation>
+    </message>
+    <message>
+        <source>Rejects authentication</source>
+        <translation>Kimlik doğrulamayı reddediyor</translation>
+    </message>
+    <message>
+        <source>Limiting requests</source>
+        <translation>İstekleri sınırlıyor</translation>
+    </message>
+    <message>
+        <source>Not responding</source>
+        <translation>Yanıt vermiyor</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>Başarılı</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Başarısız</translation>
+    </message>
+    <message>
+        <source>Interrupted</source>
+        <translation>Yarıda kesildi</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Şu an</translation>
+    </message>
+    <message>
+        <source>Usual response time</source>
+        <translation>Olağan yanıt süresi</translation>
+    </message>
+    <message>
+        <source>Payments in 24 hours</source>
+        <translation>24 saatte ödeme</translation>
+    </message>
+    <message>
+        <source>Completed in 24 hours</source>
+        <translation>24 saatte tamamlanan</translation>
+    </message>
+    <message>
+        <source>Failed in 24 hours</source>
+        <translation>24 saatte başarısız</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Sağlık</translation>
+    </message>
+    <message>
+        <source>Open work</source>
+        <translation>Açık işler</translation>
+    </message>
+    <message>
+        <source>Inbox items: %1</source>
+        <translation>İş kutusu kayıtları: %1</translation>
+    </message>
+    <message>
+        <source>Unknown payments, refunds and withdrawals: %1</source>
+        <translation>Belirsiz ödeme, iade ve para çekmeler: %1</translation>
+    </message>
+    <message>
+        <source>Webhook</source>
+        <translation>Webhook</translation>
+    </message>
+    <message>
+        <source>No webhook. Add one to notify this merchant of its payments and refunds.</source>
+        <translation>Webhook yok. Bu işyerine ödeme ve iadelerini bildirmek için bir tane ekleyin.</translation>
+    </message>
+    <message>
+        <source>Undelivered, still retried: %1</source>
+        <translation>İletilmedi, yeniden deneniyor: %1</translation>
+    </message>
+    <message>
+        <source>Undelivered and parked: %1</source>
+        <translation>İletilmedi ve askıda: %1</translation>
+    </message>
+    <message>
+        <source>%1, imported %2</source>
+        <comment>a file, a day</comment>
+        <translation>%1, içe aktarma: %2</translation>
+    </message>
+    <message>
+        <source>%1, voided</source>
+        <comment>a file</comment>
+        <translation>%1, iptal edildi</translation>
+    </message>
+    <message>
+        <source>%1, not imported</source>
+        <comment>a file</comment>
+        <translation>%1, içe aktarılmadı</translation>
+    </message>
+    <message>
+        <source>Latest settlement files</source>
+        <translation>Son mutabakat dosyaları</translation>
+    </message>
+    <message>
+        <source>No files yet.</source>
+        <translation>Henüz dosya yok.</translation>
+    </message>
+    <message>
+        <source>Certification</source>
+        <translation>Sertifikasyon</translation>
+    </message>
+    <message>
+        <source>Never certified. With a test account, run: %1</source>
+        <comment>a command</comment>
+        <translation>Hiç sertifikalandırılmadı. Test hesabıyla şunu çalıştırın: %1</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Sonuç</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zaman</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Denetimler</translation>
+    </message>
+    <message>
+        <source>%1 passed, %2 failed, %3 not checked</source>
+        <translation>%1 başarılı, %2 başarısız, %3 denetlenmedi</translation>
+    </message>
+    <message>
+        <source>Failed checks</source>
+        <translation>Başarısız denetimler</translation>
+    </message>
+    <message>
+        <source>To certify it again, run: %1</source>
+        <comment>a command</comment>
+        <translation>Yeniden sertifikalandırmak için şunu çalıştırın: %1</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::setup::SetupDetail</name>
     <message>
         <source>Nothing selected.</source>
@@ -21219,6 +22329,22 @@
     <message>
         <source>A request is pending approval.</source>
         <translation>Onay bekleyen bir talep var.</translation>
+    </message>
+    <message>
+        <source>Only admin and finance operators change the setup.</source>
+        <translation>Tanımları yalnızca yönetici ve finans operatörleri değiştirebilir.</translation>
+    </message>
+    <message>
+        <source>Not connected.</source>
+        <translation>Bağlantı yok.</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Ayarlar</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Diğer</translation>
     </message>
 </context>
 <context>
@@ -21322,6 +22448,22 @@
         <source>withdraw the earlier request</source>
         <translation>önceki talebi geri çekme</translation>
     </message>
+    <message>
+        <source>Merchant %1</source>
+        <translation>İşyeri %1</translation>
+    </message>
+    <message>
+        <source>Provider %1</source>
+        <translation>Sağlayıcı %1</translation>
+    </message>
+    <message>
+        <source>Health, open work and settings</source>
+        <translation>Sağlık, açık işler ve ayarlar</translation>
+    </message>
+    <message>
+        <source>name</source>
+        <translation>ad</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::setup::SetupPanel</name>
@@ -21340,14 +22482,6 @@
     <message>
         <source>Name</source>
         <translation>Ad</translation>
-    </message>
-    <message>
-        <source>Only admin and finance operators change the setup.</source>
-        <translation>Tanımları yalnızca yönetici ve finans operatörleri değiştirebilir.</translation>
-    </message>
-    <message>
-        <source>Not connected.</source>
-        <translation>Bağlantı yok.</translation>
     </message>
     <message>
         <source>Approval requested.</source>
@@ -21376,6 +22510,10 @@
     <message>
         <source>Events queued.</source>
         <translation>Olaylar kuyruğa alındı.</translation>
+    </message>
+    <message>
+        <source>Operators and settings</source>
+        <translation>Operatörler ve ayarlar</translation>
     </message>
 </context>
 <context>

@@ -129,6 +129,29 @@ void PaymentSeed::approve(const std::string& login, const std::string& requestId
         + requestId + "'");
 }
 
+std::string PaymentSeed::withdraw(const std::string& reference, std::int64_t minor, const std::string& outcome,
+                                  const std::string& destination)
+{
+    m_database.sql("update tekil.merchant set withdrawals_allowed = true, approve_above = 1000, daily_limit = 5000;"
+                   "update tekil.provider set features = '{withdraw}'");
+    std::string id = m_database.sql(
+        "select c.operation_id from tekil.claim_keys(array[row (1, 'key-" + reference
+        + "', gen_random_uuid(), 'withdrawal', null, 1, sha256('w'), 101, 1, null, 'withdrawal', '" + reference
+        + "', false, " + std::to_string(minor) + ", 'TRY', 'For Ayse', null, null, null, null, '" + destination
+        + "', json_build_object('order', 'O-" + reference + "')::text)::tekil.claim_row], " + kInstance
+        + ", '30 s') c, tekil.accept_operations('withdrawal', array[c.operation_id], '{1}', " + kInstance + ")");
+    if (outcome.empty())
+        return id;
+    const std::string fenced = "('{" + id + "}', '{1}', ";
+    const std::string result = outcome == "captured" ? "'{captured}', '{po-" + reference + "}', '{null}'"
+                                                     : "'{unknown}', '{null}', '{" + outcome + "}'";
+    m_database.sql("select attempt from tekil.open_attempts" + fenced + "array['{}'], " + kInstance
+                   + ", '30 s', '1 s')");
+    m_database.sql("select result from tekil.finish_operations" + fenced + "'{1}', " + result
+                   + ", '{200}', array['{}'], " + kInstance + ", '{f}')");
+    return id;
+}
+
 void PaymentSeed::runEngine(bool runs)
 {
     m_database.sql(

@@ -16,6 +16,9 @@ public:
     std::string payment(const std::string& state, const std::string& invoice, std::int64_t amountMinor = 100'000,
                         const std::string& key = {});
     void finish(const std::string& operationId, const std::string& proof); // captured | declined | unknown
+    // From account 101 of shop, which needs approval above 1,000.00. An outcome is the provider's, or "pending".
+    std::string withdraw(const std::string& reference, std::int64_t minor, const std::string& outcome = {},
+                         const std::string& destination = "ba_main");
     // What the engine's role does with requests that people have approved: the states they come to, joined by commas.
     std::string executeActions();
     // Ends the refund that is under way or unknown: refunded | declined | unknown. The request behind it follows.

@@ -1,6 +1,10 @@
 // Payments are made by the engine's routines, requests by people's.
 #include "tests/support/ui_console.h"
 
+#include "ui/records/actions/request_dialog.h"
+
+#include <QPlainTextEdit>
+
 #include "tests/support/console_sessions.h"
 #include "tests/support/exhaustive.h"
 #include "ui/pages/all_pages.h"
@@ -99,6 +103,15 @@ ui::reconciliation::ReconciliationPage* WholeConsole::openReconciliation(const Q
     return static_cast<ui::reconciliation::ReconciliationPage*>(signInAt(u"reconciliation"_s, login)->page());
 }
 
+ui::inbox::InboxPage* WholeConsole::openInbox(const QString& login, const QString& filter)
+{
+    auto* page = static_cast<ui::inbox::InboxPage*>(signInAt(u"inbox"_s, login)->page());
+    page->showScope(ui::inbox::Scope::All);
+    page->showFiltered(filter);
+    settle();
+    return page;
+}
+
 std::string WholeConsole::seedSettlementDay()
 {
     const std::string done = m_seed.payment("Completed", "45733", 125'000);
@@ -113,9 +126,9 @@ std::string WholeConsole::seedSettlementDay()
                              false, true);
 }
 
-ui::inbox::InboxPage* WholeConsole::unknown(ui::MainWindow* window)
+ui::inbox::UnknownPage* WholeConsole::unknown(ui::MainWindow* window)
 {
-    return static_cast<ui::inbox::InboxPage*>(window->page(u"unknown"_s));
+    return static_cast<ui::inbox::UnknownPage*>(window->page(u"unknown"_s));
 }
 
 ui::actions::ApprovalsPage* WholeConsole::approvals(ui::MainWindow* window)
@@ -153,6 +166,19 @@ void chooseFrom(ui::Button* button, const QString& entry)
         if (action->isEnabled() && (action->data() == entry || action->text().startsWith(entry)))
             return action->trigger();
     QFAIL(qPrintable(entry));
+}
+
+void submitForm(ui::actions::RequestDialog* form)
+{
+    QVERIFY(form);
+    const QPointer<ui::actions::RequestDialog> open = form;
+    pick(form->reasonCodeField(), u"other"_s);
+    form->reasonField()->setPlainText(u"Confirmed by the bank"_s);
+    if (form->evidenceKindField()->isVisible())
+        pick(form->evidenceKindField(), u"provider_statement"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview() && form->actButton()->isEnabled(), kWait);
+    QTest::mouseClick(form->actButton(), Qt::LeftButton);
+    QTRY_VERIFY_WITH_TIMEOUT(!open || !open->isVisible(), kWait);
 }
 
 } // namespace tekil::test

@@ -8,7 +8,12 @@
 #include "ui/pages/books/reconciliation/reconciliation_page.h"
 #include "ui/pages/inbox/approvals/approvals_page.h"
 #include "ui/pages/inbox/inbox_page.h"
+#include "ui/pages/inbox/unknown/unknown_page.h"
 #include "ui/records/payments/payment_inspector.h"
+
+namespace tekil::ui::actions {
+class RequestDialog;
+} // namespace tekil::ui::actions
 
 namespace tekil::test {
 
@@ -29,13 +34,14 @@ public:
     // Closes the other windows first.
     ui::MainWindow* signInAt(const QString& pageId, const QString& login, const QString& conninfo = {});
     ui::reconciliation::ReconciliationPage* openReconciliation(const QString& login = QStringLiteral("finance1"));
+    ui::inbox::InboxPage* openInbox(const QString& login, const QString& filter); // of everybody's problems
     SettlementSeed settlement() const { return SettlementSeed(m_database); }
     std::string sql(const std::string& text) const { return m_database.sql(text); }
     const TestDatabase& database() const { return m_database; }
     PaymentSeed& seed() { return m_seed; }
     const std::string& requestId() const { return m_request; } // of operations2
 
-    static ui::inbox::InboxPage* unknown(ui::MainWindow* window);
+    static ui::inbox::UnknownPage* unknown(ui::MainWindow* window);
     static ui::actions::ApprovalsPage* approvals(ui::MainWindow* window);
 
 private:
@@ -51,6 +57,8 @@ ui::payments::PaymentInspector* recordIn(const ui::MainWindow* window);
 QVector<ui::FindHit> search(const ui::MainWindow* window, const QString& text, const QString& pageId = {});
 // Opens a button's menu and chooses the entry with this data, or whose text begins so.
 void chooseFrom(ui::Button* button, const QString& entry);
+// Fills in a request form as an operator with a letter from the provider would, and submits it.
+void submitForm(ui::actions::RequestDialog* form);
 
 // Gives each test function a fresh console.
 class ConsoleTest : public QObject {

@@ -11,6 +11,7 @@
 #include "ui/pages/inbox/approvals/approvals_page.h"
 #include "ui/pages/inbox/handover/handover_page.h"
 #include "ui/pages/inbox/inbox_page.h"
+#include "ui/pages/inbox/unknown/unknown_page.h"
 #include "ui/pages/metrics/engines/engines_page.h"
 #include "ui/pages/metrics/messages/messages_page.h"
 #include "ui/pages/metrics/metrics_page.h"
@@ -29,9 +30,9 @@ QVector<MakePage> allPages()
 {
     using transactions::ListKind;
     return {pageMaker<overview::OverviewPage>(),
-            inbox::inboxMaker(false),
+            pageMaker<inbox::InboxPage>(),
             pageMaker<handover::HandoverPage>(),
-            inbox::inboxMaker(true),
+            pageMaker<inbox::UnknownPage>(),
             pageMaker<actions::ApprovalsPage>(),
             pageMaker<record::RecordPage>(),
             pageMaker<overview::FlowPage>(),

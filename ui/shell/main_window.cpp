@@ -376,10 +376,7 @@ QWidget* MainWindow::buildFrame()
     column->addLayout(foot);
     connect(m_rail, &Rail::activated, this, [this](const QString& id) { lead(id, {}); });
     connect(m_alarms, &AlarmStrip::placeWanted, this, [this](const AlarmPlace& place) {
-        lead(place.page, [place](DeskPage* page) {
-            if (!place.filter.isEmpty())
-                page->showFiltered(place.filter);
-        });
+        place.filter.isEmpty() ? lead(place.page, {}) : openList(place.page, place.filter);
     });
     connect(m_status, &StatusLine::cancelJobRequested, this, [this] {
         if (const auto read = longRead())
@@ -473,9 +470,7 @@ void MainWindow::connectPage(DeskPage* page)
     connect(page, &DeskPage::recordWanted, this, &MainWindow::openRecord);
     connect(page, &DeskPage::newsCame, m_newsBand,
             [this, page](const News& news) { m_newsBand->add(page->id(), news); });
-    connect(page, &DeskPage::listWanted, this, [this](const QString& id, const QString& filter) {
-        lead(id, [filter](DeskPage* other) { other->showFiltered(filter); });
-    });
+    connect(page, &DeskPage::listWanted, this, &MainWindow::openList);
 }
 
 void MainWindow::openTab(const DeskPage* from, int tab)
@@ -490,7 +485,13 @@ void MainWindow::openTab(const DeskPage* from, int tab)
 
 void MainWindow::openRecord(const QString& pageId, const QString& recordId)
 {
-    lead(pageId, [recordId](DeskPage* other) { other->open(recordId); });
+    lead(pageOfRecord(pageId, recordId), [recordId](DeskPage* other) { other->open(recordId); });
+}
+
+void MainWindow::openList(const QString& pageId, const QString& filter)
+{
+    const std::pair<QString, QString> place = placeOfList(pageId, filter);
+    lead(place.first, [&place](DeskPage* other) { other->showFiltered(place.second); });
 }
 
 // To another page, with a way back to where the reader is now.

@@ -102,6 +102,7 @@ private:
     QWidget* buildMiddle();
     void addPage(DeskPage* page);
     void openRecord(const QString& pageId, const QString& recordId);
+    void openList(const QString& pageId, const QString& filter);
     void connectPage(DeskPage* page);
     void lead(const QString& page, const std::function<void(DeskPage*)>& then);
     void remember();

@@ -6,6 +6,7 @@
 #include "ui/pages/all_pages.h"
 #include "ui/pages/books/insights/insights_page.h"
 #include "ui/pages/inbox/inbox_page.h"
+#include "ui/pages/inbox/unknown/unknown_page.h"
 #include "ui/pages/metrics/metrics_page.h"
 #include "ui/pages/transactions/payments/payments_page.h"
 #include "ui/pages/transactions/record/record_page.h"
@@ -224,16 +225,23 @@ private:
         auto* page = qobject_cast<inbox::InboxPage*>(m_window->page(u"inbox"_s));
         const auto hasRows = [page] { return page->model()->status().kind != RecordStatus::Kind::Loading; };
         const auto first = time(u"the inbox"_s, [this] { m_window->showPage(u"inbox"_s); }, hasRows, -1);
-        const auto causes = time(u"its causes"_s, [] {}, [page] { return page->summary().isRead; });
-        if (!first || !causes)
+        if (!first)
             return false;
-        m_result.times.firstCausesUs = *first + *causes;
         m_result.times.firstInboxUs = *first;
-        m_result.times.waitingItems = page->summary().all.items;
+        m_result.times.problems = page->counts().mine + page->counts().others;
+        auto* unknown = qobject_cast<inbox::UnknownPage*>(m_window->page(u"unknown"_s));
+        const auto causes = time(
+            u"the causes of Unknown operations"_s, [this] { m_window->showPage(u"unknown"_s); },
+            [unknown] { return unknown->summary().isRead; }, -1);
+        if (!causes)
+            return false;
+        m_result.times.firstCausesUs = *causes;
+        m_result.times.waitingItems = unknown->summary().all.items;
+        m_window->showPage(u"inbox"_s);
         for (int round = 0; round < kRounds; ++round) {
             const auto rows = time(u"the inbox"_s, [page] { page->showFiltered({}); }, hasRows);
             const auto whole = time(
-                u"the inbox's causes"_s, [page] { page->refreshNow(); },
+                u"a refresh of the inbox"_s, [page] { page->refreshNow(); },
                 [this] { return m_window->session()->isIdle(); });
             if (!rows || !whole)
                 return false;

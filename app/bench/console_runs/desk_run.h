@@ -29,8 +29,8 @@ struct DeskTimes {
     QVector<qint64> recordsUs;
     // From a link until everything on the page is read and painted: the median of five rounds.
     qint64 retriedKeyUs = 0, busiestAccountUs = 0;
-    // Until the inbox's rows are painted, the first time and then in each round; and until its causes are too.
-    qint64 firstInboxUs = 0, firstCausesUs = 0, waitingItems = 0;
+    // Until the inbox's rows are painted, the first time and then in each round; and the Unknown page's causes.
+    qint64 firstInboxUs = 0, firstCausesUs = 0, waitingItems = 0, problems = 0;
     QVector<qint64> inboxUs, wholeInboxUs;
     // From the filter until its first rows are painted.
     QVector<TimedStep> filters;

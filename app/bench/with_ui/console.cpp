@@ -88,11 +88,13 @@ void tell(const ui::bench::DeskTimes& times, Report& report)
                   "ms");
     report.figure("busiestAccount", "the account with the most entries, with its chart, p50",
                   milliseconds(times.busiestAccountUs), "ms");
-    report.circumstance("waitingItems", "items in the inbox", std::to_string(times.waitingItems));
+    report.circumstance("waitingItems", "Unknown operations in the inbox", std::to_string(times.waitingItems));
+    report.circumstance("inboxRows", "rows that they make", std::to_string(times.problems));
     report.figure("inboxFirst", "the inbox's rows painted, the first time", milliseconds(times.firstInboxUs), "ms");
-    report.figure("wholeInboxFirst", "its ages and causes too", milliseconds(times.firstCausesUs), "ms");
+    report.figure("wholeInboxFirst", "the Unknown page with its causes, the first time",
+                  milliseconds(times.firstCausesUs), "ms");
     report.figure("inboxP50", "the inbox's rows painted, p50", milliseconds(times.inboxUs, 500), "ms");
-    report.figure("wholeInboxP50", "a refresh of its rows, ages and causes, p50", milliseconds(times.wholeInboxUs, 500),
+    report.figure("wholeInboxP50", "a refresh of its rows and counts, p50", milliseconds(times.wholeInboxUs, 500),
                   "ms");
     int filter = 0, page = 0;
     for (const ui::bench::TimedStep& step : times.filters)

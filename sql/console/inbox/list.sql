@@ -10,7 +10,8 @@ select page.item_id, page.opened_us, page.weight::text, :as_of::bigint, (select 
        (select exists (select from console.engine_instance e where e.state = 'running' and 'recovery' = any (e.roles))),
        page.assignee <> all (array(select a.usename::text from pg_stat_activity a where a.datname = current_database() and a.usename is not null))
            and page.assignee is not null,
-       to_jsonb(page)::text
+       to_jsonb(page)::text, console.file_says((select console.file_evidence()), page.object_id, page.provider, page.currency, page.amount_minor),
+       page.provider = any (array(select v.name from console.provider v where v.can_inquiry))
   from (select u.*, k.weight from console.inbox u
          cross join lateral (select case when :by_deadline::boolean then coalesce((u.details ->> 'deadline_us')::numeric, 9e18)
                                          else coalesce(u.amount_minor * 10::numeric ^ (4 - u.exponent), 0)
@@ -40,7 +41,7 @@ select page.item_id, page.opened_us, page.weight::text, :as_of::bigint, (select 
 --@ where operation
    and u.record_id = :operation_id::uuid
 --@ where word
-   and (u.reference like :word_prefix or u.idempotency_key = :word)
+   and (u.reference like :word_prefix or starts_with(u.idempotency_key, :word))
 --@ where invoice
    and u.reference = :invoice
 --@ where invoice_prefix

@@ -34,6 +34,8 @@ select m.id, m.stage, m.operation_id::text, m.type, m.state, m.tries, m.next_us,
    and m.type = :type
 --@ where payment
    and m.operation_id = :payment::uuid
+--@ where word
+   and starts_with(m.invoice_id, :invoice)
 --@ where invoice
    and m.invoice_id = :invoice
 --@ after older

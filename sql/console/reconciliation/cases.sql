@@ -1,5 +1,5 @@
 -- A page of cases by their number (the greater is the newer), with who works on each and whether a request waits for it.
-select c.case_id, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, c.exponent, coalesce(c.invoice_id, c.withdrawal_reference),
+select c.case_id::text, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, c.exponent, coalesce(c.invoice_id, c.withdrawal_reference),
        c.merchant, c.provider,
        c.due_on, c.is_overdue, c.operation_id::text, d.taken_by,
        coalesce(d.taken_by <> all (array(select a.usename::text from pg_stat_activity a
@@ -19,16 +19,10 @@ select c.case_id, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, 
  limit :limit
 --@ where open
    and c.is_pending
---@ where overdue
-   and c.is_pending and c.is_overdue
---@ where mine
-   and c.is_pending and d.is_mine
 --@ where assignee
    and case :assignee::text when 'me' then d.is_mine when 'nobody' then d.taken_by is null else d.taken_by = :assignee end
 --@ where resolved
    and not c.is_pending
---@ where alarm
-   and c.severity = :alarm
 --@ where type
    and c.kind = :type
 --@ where merchant

@@ -234,7 +234,7 @@ private Q_SLOTS:
     void reconciliationAsksForAFileAndApprovalsNameIt()
     {
         const ListPage* cases = listAt(u"reconciliation"_s, u"finance1"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(cases).contains(u"No settlement file has been imported"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(cases).contains(u"No settlement files have been imported"_s), kWait);
         const std::string unknown = m_console->seed().payment("Unknown", "1");
         m_console->seed().letSendsPass();
         const std::string file = m_console->settlement().file("march.csv", {{"sale", unknown, "B-1", 100'000}}, true);

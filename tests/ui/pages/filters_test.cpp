@@ -1,7 +1,6 @@
 // The point-and-click filters, the ready-made views and bad filters, on every list that has a typed filter.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
-#include "ui/pages/books/reconciliation/cases/cases_panel.h"
 #include "ui/toolkit/lists/choice_box.h"
 #include "ui/toolkit/lists/filter_panel.h"
 #include "ui/toolkit/lists/list_page.h"
@@ -148,20 +147,20 @@ private Q_SLOTS:
         QCOMPARE(list->filter(), u"currency:TRY owner:\"big shop\""_s);
     }
 
-    void theCaseFilterNarrowsTheChosenScope()
+    void theCaseFiltersNarrowTheInbox()
     {
         m_console->seedSettlementDay();
-        m_window = m_console->signInAt(u"reconciliation"_s, u"finance1"_s);
-        auto* list = m_window->findChild<reconciliation::CasesPanel*>();
+        inbox::InboxPage* list = m_console->openInbox(u"finance1"_s, {});
         QTRY_COMPARE(list->model()->rowCount(), 2);
         typeInto(list->filterField(), u"type:late_capture amount>0 amount<=9999999 created:today"_s);
         QCOMPARE(problemIn(list), QString());
         QCOMPARE(list->model()->rowCount(), 1);
-        list->scopes()->chip(u"resolved"_s)->click();
-        QVERIFY(list->filter().startsWith(u"resolved type:late_capture"_s));
+        typeInto(list->filterField(), u"state:resolved type:late_capture"_s);
+        QCOMPARE(problemIn(list), QString());
+        QCOMPARE(list->model()->rowCount(), 0);
         typeInto(list->filterField(), u"type:late_captuer"_s);
         QVERIFY(list->filterField()->error().contains(u"Did you mean late_capture?"_s));
-        list->showFiltered(u"critical"_s); // as an alarm does
+        Q_EMIT list->listWanted(u"reconciliation"_s, u"critical"_s); // as an alarm does
         QCOMPARE(problemIn(list), QString());
         QCOMPARE(list->model()->rowCount(), 2);
     }

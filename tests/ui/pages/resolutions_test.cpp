@@ -89,7 +89,7 @@ private Q_SLOTS:
             .file("friday.csv",
                   {{"sale", payment, console.sql("select provider_reference from tekil.payment"), 36'100}});
         MainWindow* window = console.signIn(u"operations1"_s);
-        window->showPage(u"reconciliation"_s);
+        window->showPage(u"inbox"_s);
         window->page()->open(u"case/1"_s);
         auto* detail = window->findChild<reconciliation::CaseDetail*>();
         requestAndApprove(console, detail->acts()->button(u"book_difference"_s));

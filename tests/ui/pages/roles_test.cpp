@@ -80,7 +80,8 @@ class RolesTest : public ConsoleTest {
         QCOMPARE(m_console->sql("select r.state || ' ' || o.login from tekil.action_request r join tekil.operator o on"
                                 " o.operator_id = r.requested_by where kind = 'resolve_not_charged'"),
                  "pending " + login.toStdString());
-        chooseFrom(page->acts()->button(u"more"_s), u"Reassign"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(page->acts()->button(u"handOver"_s)->isEnabled(), kWait);
+        QTest::mouseClick(page->acts()->button(u"handOver"_s), Qt::LeftButton);
         auto* over = openDialog<recovery::HandOverDialog>();
         QVERIFY(over);
         pick(over->personField(), u"operations2"_s);

@@ -63,10 +63,11 @@ class TruthTest : public ConsoleTest {
     // Requests the action from case 1, checks what its approver reads, and has it approved and executed.
     void actOnCase(const QString& kind, const QStringList& approverReads)
     {
-        m_window = m_console->signInAt(u"reconciliation"_s, u"operations1"_s);
+        m_window = m_console->signInAt(u"inbox"_s, u"operations1"_s);
         m_window->page()->open(u"case/1"_s);
         Button* button = m_window->findChild<reconciliation::CaseDetail*>()->acts()->button(kind);
-        QTRY_VERIFY_WITH_TIMEOUT(button->isVisible() && button->isEnabled(), kWait);
+        settle();
+        QVERIFY(button->isEnabled() && static_cast<ActionBar*>(button->parent())->isOffered(kind));
         shootScreens(*m_window, u"truth-case-"_s + kind);
         button->click();
         auto* form = m_window->findChild<actions::RequestDialog*>();
@@ -107,7 +108,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(shows(m_window->findChild<reconciliation::CaseDetail*>(),
                                        u"Post the difference: requested by operations1, approved by finance1"_s),
                                  kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(m_window->page()->badge(), 2, kWait); // and the case of its money in suspense
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->page()->badge(), 1, kWait); // with the case of its money in suspense
 
         actOnCase(u"refund_charge"_s, {u"Refund the extra charge of 777.01 TRY on invoice 77"_s});
         m_console->seed().endRefunds("refunded");

@@ -6,7 +6,6 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_contrast.h"
-#include "ui/pages/books/reconciliation/cases/cases_panel.h"
 #include "ui/pages/books/reconciliation/profiles/profile_dialog.h"
 #include "ui/pages/books/reconciliation/profiles/profiles_panel.h"
 #include "ui/pages/books/reconciliation/reconciliation_page.h"
@@ -336,7 +335,7 @@ private Q_SLOTS:
         QVector<DeskPage*> pages;
         for (const RailEntry& entry : railEntries(m_window->pages(), u"finance"_s))
             pages << entry.pages;
-        QCOMPARE(pages.size(), m_window->pages().size() - 2); // all but the record and the requests
+        QCOMPARE(pages.size(), m_window->pages().size() - 3); // all but the record, the requests and the handover
         for (qsizetype step = 1; step <= pages.size(); ++step) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_PageDown, Qt::ControlModifier);
             QCOMPARE(m_window->page(), pages.at(step % pages.size()));
@@ -370,17 +369,19 @@ private Q_SLOTS:
         auto* inspector = static_cast<payments::PaymentInspector*>(unknown->inspector());
         QTRY_VERIFY_WITH_TIMEOUT(inspector->record(), kWait);
         lookAtDialog<recovery::NoteDialog>(unknown->acts()->button(u"note"_s), u"note"_s);
-        lookAtDialog<recovery::HandOverDialog>(unknown->acts()->button(u"more"_s), u"hand over"_s, u"Reassign"_s);
+        lookAtDialog<recovery::HandOverDialog>(unknown->acts()->button(u"handOver"_s), u"hand over"_s);
         lookAtDialog<actions::RequestDialog>(inspector->acts()->button(u"resolve"_s), u"request"_s,
                                              u"resolve_charged"_s);
         unknown->table()->mainView()->selectAll();
         lookAtDialog<actions::RequestDialog>(unknown->acts()->button(u"resolve"_s), u"bulk request"_s,
                                              u"The provider executed"_s);
+        m_window->showPage(u"inbox"_s);
+        auto* work = static_cast<inbox::InboxPage*>(m_window->page());
+        work->open(u"case/"_s
+                   + QString::fromStdString(m_console->sql(
+                       "select min(case_id) from tekil.reconciliation_case where kind = 'unexpected_charge'")));
+        lookAtDialog<reconciliation::MatchDialog>(work->detail()->actionRow()->button(u"force_match"_s), u"match"_s);
         reconciliation::ReconciliationPage* page = reconciliationPage();
-        reconciliation::CasesPanel* cases = page->cases();
-        QTRY_VERIFY_WITH_TIMEOUT(cases->model()->rowCount() > 0, kWait);
-        cases->table()->select(cases->model()->recordId(0));
-        lookAtDialog<reconciliation::MatchDialog>(cases->detail()->acts()->button(u"force_match"_s), u"match"_s);
         page->showTab(reconciliation::ReconciliationPage::Tab::Profiles);
         QTRY_VERIFY_WITH_TIMEOUT(page->profiles()->model()->rowCount() > 0, kWait);
         page->profiles()->table()->select(u"tekil-bank"_s);

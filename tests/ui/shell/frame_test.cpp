@@ -8,7 +8,6 @@
 #include "ui/pages/accounts/account_detail.h"
 #include "ui/pages/accounts/accounts_page.h"
 #include "ui/pages/all_pages.h"
-#include "ui/pages/books/reconciliation/cases/cases_panel.h"
 #include "ui/pages/books/reconciliation/reconciliation_page.h"
 #include "ui/pages/transactions/payments/payments_page.h"
 #include "ui/records/payments/payment_inspector.h"
@@ -154,10 +153,10 @@ private Q_SLOTS:
         QTest::mouseClick(strip()->line(0), Qt::LeftButton);
         QCOMPARE(m_window->page()->id(), u"unknown"_s);
         QTest::mouseClick(strip()->line(1), Qt::LeftButton);
-        QCOMPARE(m_window->page()->id(), u"reconciliation"_s);
-        auto* cases = static_cast<reconciliation::ReconciliationPage*>(m_window->page())->cases();
+        QCOMPARE(m_window->page()->id(), u"inbox"_s);
+        const auto* cases = static_cast<ListPage*>(m_window->page());
         QTRY_COMPARE_WITH_TIMEOUT(cases->model()->rowCount(), 1, kWait);
-        QCOMPARE(cases->filter(), u"critical"_s);
+        QCOMPARE(cases->filter(), u"kind:case severity:critical"_s);
     }
 
     void aLockedWindowKeepsTheAlarmLevelAndTheCounts()

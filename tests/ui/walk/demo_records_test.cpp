@@ -290,7 +290,7 @@ private Q_SLOTS:
         }
         m_window->showPage(u"reconciliation"_s);
         using Tab = reconciliation::ReconciliationPage::Tab;
-        for (const Tab tab : {Tab::Proposals, Tab::Payouts, Tab::Clearing, Tab::Files}) {
+        for (const Tab tab : {Tab::Payouts, Tab::Clearing, Tab::Files}) {
             static_cast<reconciliation::ReconciliationPage*>(m_window->page())->showTab(tab);
             collectIdentifiers(u"reconciliation %1"_s.arg(static_cast<int>(tab)), identifiers);
         }

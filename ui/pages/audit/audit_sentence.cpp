@@ -50,6 +50,8 @@ const char* patternOf(const QString& action)
         {u"desk.take"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 took on %2")},
         {u"desk.hand_over"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 reassigned %2")},
         {u"desk.note"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 added a note to %2")},
+        {u"desk.refer"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 sent %2 to operations")},
+        {u"desk.dismiss"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 dismissed %2")},
         {u"desk.ask_now"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 requested a status inquiry for %2")},
         {u"desk.payments"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 acted on selected payments")},
         {u"desk.messages"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 acted on selected messages")},

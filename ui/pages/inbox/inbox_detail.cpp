@@ -1,10 +1,13 @@
 #include "ui/pages/inbox/inbox_detail.h"
 
-#include "sql_console.h"
-#include "ui/pages/inbox/inbox_source.h"
-#include "ui/records/assignments/work_text.h"
-#include "ui/records/operation/link_list.h"
-#include "ui/records/operation/revision_text.h"
+#include "ui/pages/inbox/approvals/request_detail.h"
+#include "ui/pages/inbox/problems/outage_panel.h"
+#include "ui/records/cases/case_detail.h"
+#include "ui/records/files/file_detail.h"
+#include "ui/records/messages/message_detail.h"
+#include "ui/records/payments/payment_inspector.h"
+#include "ui/records/payouts/payout_detail.h"
+#include "ui/records/suggestions/suggestion_panel.h"
 
 #include <QStackedLayout>
 
@@ -12,95 +15,107 @@ namespace tekil::ui::inbox {
 
 using namespace Qt::Literals::StringLiterals;
 
-ItemPanel::ItemPanel(Session* session)
-    : RecordInspector(session), m_advice(new Label({}, Face::Body)), m_facts(new FactsList), m_links(new LinkList),
-      m_notes(new payments::NotesBlock)
+InboxDetail::InboxDetail(Session* session) : m_session(session), m_stack(new QStackedLayout(this))
 {
-    arrange(stacked({m_advice, m_facts, m_links, m_notes}), {u"open"_s});
-    connect(m_links, &LinkList::recordWanted, this, &DetailView::recordWanted);
-    connect(acts(), &ActionBar::triggered, this, [this] {
-        const RelatedRecord place = placeOfKind(recordId().section(u'/', 0, 0), recordId().section(u'/', 1));
-        Q_EMIT recordWanted(place.page, place.record);
-    });
+    m_stack->addWidget(new RecordPane);
 }
 
-QVector<Query> ItemPanel::queries() const
+void InboxDetail::setRowActions(const QList<QAction*>& assignment, QAction* note)
 {
-    return kept({statement(sql::console::inbox::item, {{u":item_id"_s, recordId()}}),
-                 payments::notesQuery(recordId().section(u'/', 0, 0), recordId().section(u'/', 1))});
+    m_assignment = assignment;
+    m_note = note;
 }
 
-void ItemPanel::received(const Answer& answer)
-{
-    const QJsonObject item = answer.rows.front().isEmpty() ? QJsonObject()
-                                                           : jsonOf(answer.rows.front().front().text(0));
-    const QVector<payments::DeskNote> notes = payments::deskNotesOf(answer.rows.back());
-    if (!item.isEmpty() && item == m_item && notes == m_shownNotes)
-        return showBody();
-    m_item = item;
-    m_shownNotes = notes;
-    retranslate();
-}
-
-void ItemPanel::retranslate()
-{
-    if (m_item.isEmpty())
-        return showNotice(tr("This item no longer waits."), {});
-    const auto text = [this](QStringView name) { return m_item[name].toString(); };
-    const QJsonObject details = m_item[u"details"].toObject();
-    std::optional<Amount> amount;
-    if (m_item[u"amount_minor"].isDouble() && m_item[u"exponent"].isDouble())
-        amount = Amount{m_item[u"amount_minor"].toInteger(), m_item[u"exponent"].toInt(), text(u"currency")};
-    head()->setHead(
-        {{Shape::Waiting, recovery::itemKindText(text(u"kind")), {}}, {}, recovery::itemCauseText(m_item), {}, amount});
-    m_advice->setText(revisionText(m_item[u"revision"].toObject(), recovery::itemAdvice(m_item)));
-    const std::int64_t deadlineUs = details[u"deadline_us"].toInteger();
-    QVector<Fact> facts{{tr("Reference"), text(u"reference")},
-                        {tr("Merchant"), text(u"merchant")},
-                        {tr("Provider"), text(u"provider")},
-                        {tr("Waiting since"), timeText(m_item[u"opened_us"].toInteger())},
-                        {tr("Deadline"), deadlineUs == 0 ? QString() : timeText(deadlineUs)},
-                        {tr("Role"), roleName(details[u"role"].toString())},
-                        {tr("Assignee"), m_item[u"assignee"].toString(tr("Unassigned"))}};
-    facts.removeIf([](const Fact& fact) { return fact.value.isEmpty(); });
-    m_facts->setFacts(facts);
-    QVector<RelatedRecord> links;
-    if (!text(u"payment_id").isEmpty())
-        links << RelatedRecord{operationTitle({}, text(u"reference")), u"record"_s, text(u"payment_id")};
-    m_links->setLinks(links);
-    m_notes->setNotes(m_shownNotes);
-    acts()->button(u"open"_s)->setText(tr("Open item"));
-    showBody();
-}
-
-InboxDetail::InboxDetail(Session* session)
-    : m_stack(new QStackedLayout(this)), m_record(new payments::PaymentInspector(session)),
-      m_item(new ItemPanel(session))
-{
-    for (DetailView* view : {m_record, m_item}) {
-        m_stack->addWidget(view);
-        connect(view, &DetailView::changed, this, &DetailView::changed);
-        connect(view, &DetailView::closeRequested, this, &DetailView::closeRequested);
-        connect(view, &DetailView::recordWanted, this, &DetailView::recordWanted);
-        connect(view, &DetailView::windowOpened, this, &DetailView::windowOpened);
-    }
-}
-
-DetailView* InboxDetail::current() const
+DetailView* InboxDetail::panel() const
 {
     return static_cast<DetailView*>(m_stack->currentWidget());
 }
 
-void InboxDetail::open(const QString& id)
+ActionBar* InboxDetail::actionRow() const
 {
-    DetailView* view = isRecordId(id) ? m_record : m_item;
-    view->open(id);
-    m_stack->setCurrentWidget(view);
+    return panel()->findChild<ActionBar*>();
 }
 
-void InboxDetail::openInWindow(const QString& id)
+DetailView* InboxDetail::makePanel(const QString& name)
 {
-    current()->openInWindow(id);
+    if (name == u"case")
+        return new reconciliation::CaseDetail(m_session);
+    if (name == u"suggestion")
+        return new reconciliation::SuggestionPanel(m_session);
+    if (name == u"payout")
+        return new reconciliation::PayoutDetail(m_session);
+    if (name == u"file")
+        return new reconciliation::FileDetail(m_session);
+    if (name == u"message")
+        return new messages::MessageDetail(m_session);
+    if (name == u"request")
+        return new actions::RequestDetail(m_session);
+    if (name == u"record")
+        return new payments::PaymentInspector(m_session);
+    auto* outage = new OutagePanel(m_session);
+    connect(outage, &OutagePanel::inquiryWanted, this, &InboxDetail::inquiryWanted);
+    return outage;
+}
+
+DetailView* InboxDetail::panelFor(const QString& kind)
+{
+    static const QStringList own = u"case suggestion payout file message request outage"_s.split(u' ');
+    const QString name = own.contains(kind) ? kind : u"record"_s;
+    if (DetailView* made = m_panels.value(name))
+        return made;
+    DetailView* view = m_panels[name] = makePanel(name);
+    m_stack->addWidget(view);
+    if (auto* bar = view->findChild<ActionBar*>())
+        bar->addActions(name == u"record" ? m_assignment : m_assignment + QList<QAction*>{m_note});
+    connect(view, &DetailView::changed, this, &DetailView::changed);
+    connect(view, &DetailView::closeRequested, this, &DetailView::closeRequested);
+    connect(view, &DetailView::recordWanted, this, &InboxDetail::follow);
+    connect(view, &DetailView::listWanted, this, &DetailView::listWanted);
+    connect(view, &DetailView::windowOpened, this, &DetailView::windowOpened);
+    return view;
+}
+
+// A request opens in the inbox too.
+void InboxDetail::follow(const QString& pageId, const QString& recordId)
+{
+    if (pageId == u"approvals")
+        Q_EMIT recordWanted(u"inbox"_s, u"request/"_s + recordId);
+    else
+        Q_EMIT recordWanted(pageId, recordId);
+}
+
+void InboxDetail::showProblem(const InboxProblem& problem)
+{
+    if (problem.count == 1 || problem.kind == u"message") {
+        open(problem.panelId());
+        if (auto* message = qobject_cast<messages::MessageDetail*>(panel()))
+            message->setParked(QStringList(problem.itemIds).replaceInStrings(u"message/"_s, QString()));
+        return;
+    }
+    auto* outage = static_cast<OutagePanel*>(panelFor(u"outage"_s));
+    m_itemId = problem.id;
+    outage->showProblem(problem);
+    m_stack->setCurrentWidget(outage);
+    Q_EMIT changed();
+}
+
+void InboxDetail::open(const QString& itemId)
+{
+    const QString kind = itemId.section(u'/', 0, 0), id = itemId.mid(itemId.indexOf(u'/') + 1);
+    if (kind == u"outage" || kind == u"parked") // only a row says what belongs to it
+        return;
+    DetailView* view = panelFor(kind);
+    m_itemId = itemId;
+    if (auto* message = qobject_cast<messages::MessageDetail*>(view))
+        message->setParked({id});
+    view->open(id);
+    m_stack->setCurrentWidget(view);
+    Q_EMIT changed();
+}
+
+void InboxDetail::openInWindow(const QString& /*itemId*/)
+{
+    panel()->openInWindow(panel()->recordId());
 }
 
 } // namespace tekil::ui::inbox

@@ -1,53 +1,49 @@
-// The panel beside the inbox: the record of an operation, or the summary of an item that is worked on another page.
+// The panel beside the inbox. Each kind of item gets the panel that its own page shows.
 #pragma once
 
-#include "ui/records/payments/notes_block.h"
-#include "ui/records/payments/payment_inspector.h"
-#include "ui/toolkit/lists/record_inspector.h"
-#include "ui/toolkit/widgets/panels/facts_list.h"
+#include "ui/pages/inbox/problems/problem.h"
+#include "ui/toolkit/db/session.h"
+#include "ui/toolkit/lists/detail_view.h"
 
 class QStackedLayout;
 
 namespace tekil::ui {
-class LinkList;
+class ActionBar;
 } // namespace tekil::ui
 
 namespace tekil::ui::inbox {
-
-class ItemPanel : public RecordInspector {
-    Q_OBJECT
-public:
-    explicit ItemPanel(Session* session);
-
-private:
-    QVector<Query> queries() const override;
-    void received(const Answer& answer) override;
-    void retranslate() override;
-
-    QJsonObject m_item;
-    QVector<payments::DeskNote> m_shownNotes;
-    Label* m_advice;
-    FactsList* m_facts;
-    LinkList* m_links;
-    payments::NotesBlock* m_notes;
-};
 
 class InboxDetail : public DetailView {
     Q_OBJECT
 public:
     explicit InboxDetail(Session* session);
 
-    void open(const QString& id) override;
-    void openInWindow(const QString& id) override;
-    QString recordId() const override { return current()->recordId(); }
-    void refresh() override { current()->refresh(); }
-    void tick() override { current()->tick(); }
+    void showProblem(const InboxProblem& problem);
+    void open(const QString& itemId) override; // "kind/id"
+    void openInWindow(const QString& itemId) override;
+    QString recordId() const override { return m_itemId; }
+    void refresh() override { panel()->refresh(); }
+    void tick() override { panel()->tick(); }
+
+    DetailView* panel() const;
+    ActionBar* actionRow() const; // null if the panel has none
+    // The page's actions on the selected row, for the panels' More menus. A record has its own action for notes.
+    void setRowActions(const QList<QAction*>& assignment, QAction* note);
+
+Q_SIGNALS:
+    void inquiryWanted(); // for the selected outage
 
 private:
-    DetailView* current() const;
+    DetailView* panelFor(const QString& kind);
+    DetailView* makePanel(const QString& name);
+    void follow(const QString& pageId, const QString& recordId);
 
+    Session* m_session;
     QStackedLayout* m_stack;
-    DetailView *m_record, *m_item;
+    QHash<QString, DetailView*> m_panels; // made when first needed
+    QString m_itemId;
+    QList<QAction*> m_assignment;
+    QAction* m_note = nullptr;
 };
 
 } // namespace tekil::ui::inbox

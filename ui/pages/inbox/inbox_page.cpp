@@ -1,15 +1,11 @@
-// What is chosen above and in words narrows one list. It is what is shown, what is counted and what is worked on where
-// nothing is selected.
 #include "ui/pages/inbox/inbox_page.h"
 
-#include "sql_console.h"
-#include "ui/pages/inbox/cause_list.h"
-#include "ui/pages/inbox/inbox_detail.h"
-#include "ui/records/actions/bulk_subject.h"
-#include "ui/records/operation/link_list.h"
+#include "ui/pages/inbox/problems/problem_cards.h"
+#include "ui/pages/inbox/problems/problem_filter.h"
 #include "ui/shell/pulse.h"
-#include "ui/toolkit/db/problem.h"
 #include "ui/toolkit/texts/act_words.h"
+#include "ui/toolkit/widgets/inputs/count_tabs.h"
+#include "ui/toolkit/widgets/tables/amount_sums.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QMenu>
@@ -17,336 +13,363 @@
 namespace tekil::ui::inbox {
 
 using namespace Qt::Literals::StringLiterals;
-using namespace recovery;
 
-namespace {
-
-struct ListOrder {
-    QString column;
-    Qt::SortOrder order;
-    QString word;
-};
-
-QVector<ListOrder> orders()
-{
-    return {{kByTime, Qt::AscendingOrder, InboxPage::tr("Oldest first")},
-            {kByTime, Qt::DescendingOrder, InboxPage::tr("Newest first")},
-            {kByAmount, Qt::DescendingOrder, InboxPage::tr("Largest first")},
-            {kByAmount, Qt::AscendingOrder, InboxPage::tr("Smallest first")},
-            {kByRisk, Qt::DescendingOrder, InboxPage::tr("Highest amount × age first")},
-            {kByDeadline, Qt::AscendingOrder, InboxPage::tr("Earliest deadline first")}};
-}
-
-} // namespace
-
-MakePage inboxMaker(bool onlyUnknown)
-{
-    return [onlyUnknown](Session* session) { return new InboxPage(session, onlyUnknown); };
-}
-
-InboxPage::InboxPage(Session* session, bool onlyUnknown)
+InboxPage::InboxPage(Session* session)
     : WorkPage(session, {},
-               {.id = onlyUnknown ? u"unknown"_s : u"inbox"_s,
-                .columns = inboxColumns,
-                .source = new InboxSource(session, onlyUnknown),
-                .detail = onlyUnknown ? static_cast<DetailView*>(new payments::PaymentInspector(session))
-                                      : new InboxDetail(session),
-                .sortColumn = kByTime,
+               {.id = u"inbox"_s,
+                .columns = problemColumns,
+                .source = new ProblemSource(session),
+                .detail = new InboxDetail(session),
                 .order = Qt::AscendingOrder,
-                .syntax = payments::paymentSyntax<inboxTerms>(workPresets),
-                .actions = {u"resolve"_s, u"ask"_s, u"take"_s, u"note"_s, u"more"_s},
-                .hiddenColumns = onlyUnknown ? QStringList{kByDeadline, u"role"_s} : QStringList(),
+                .syntax = problemSyntax(),
+                .actions = {u"take"_s, u"note"_s, u"handOver"_s},
                 .selectsMany = true,
-                .followsPayments = onlyUnknown,
-                .adjustExport = adjustInboxExport}),
-      m_onlyUnknown(onlyUnknown), m_ages(new ScopeChips(u"all 0 1 2 3 4"_s.split(u' '))), m_causes(new CauseList),
-      m_order(new Button({}))
+                .adjustExport = [this](TableExport& table) { source()->adjustExport(table, model()->query()); }}),
+      m_tabs(new CountTabs), m_menu(new Button({}))
 {
-    column()->insertWidget(1, m_causes);
-    column()->insertWidget(2, m_ages);
-    addMenus();
-    addKey(u"P"_s, u"ask"_s);
-    connect(m_ages, &ScopeChips::scopeChosen, this, &InboxPage::requery);
-    connect(m_causes, &CauseList::causeChosen, this, [this] {
-        if (m_causes->chosen()) { // all of it is meant, so no single record stays open
-            table()->clearSelection();
-            Q_EMIT inspectorWanted(false);
-        }
+    adoptSavedViews(session->facts().login);
+    showAsProblemCards(*table());
+    buildHeader();
+    for (const QString& id : spec().actions) {
+        m_rowActions[id] = new QAction(this);
+        m_rowActions[id]->setData(id);
+        connect(m_rowActions[id], &QAction::triggered, this, [this, id] { trigger(id); });
+    }
+    detail()->setRowActions({m_rowActions[u"take"_s], m_rowActions[u"handOver"_s]}, m_rowActions[u"note"_s]);
+    connect(detail(), &InboxDetail::inquiryWanted, this, [this] { trigger(u"ask"_s); });
+    connect(this, &DeskPage::inspectorWanted, this, &InboxPage::updateSoon);
+    connectChanges();
+    start();
+    readCounts();
+}
+
+void InboxPage::buildHeader()
+{
+    m_tabs->standAsTitle();
+    for (int tab = 0; tab < 3; ++tab)
+        m_tabs->add({});
+    if (!whyNot(session()->facts().role, u"operations"_s).isEmpty())
+        m_tabs->setCurrentIndex(static_cast<int>(Scope::All));
+    connect(m_tabs, &QTabBar::currentChanged, this, [this] {
+        table()->clearSelection();
+        Q_EMIT inspectorWanted(false);
         requery();
+        model()->startOver(PageQuery(model()->query()));
     });
-    connect(table(), &RecordTable::activated, this, [this](const QString& id) {
-        const RelatedRecord place = placeOfKind(id.section(u'/', 0, 0), id.section(u'/', 1));
-        if (!isRecordId(id))
-            Q_EMIT recordWanted(place.page, place.record);
+    auto* menu = new QMenu(m_menu);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillMenu(menu); });
+    m_menu->setMenu(menu);
+    m_menu->setLineIcon(Icon::Filter);
+    for (QWidget* unused : QWidgetList{header().exportButton, header().columns})
+        unused->hide();
+    filterField()->setMinimumWidth(px(72));
+    filterField()->setMaximumWidth(px(320));
+    filterField()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    header().row->insertWidget(header().row->indexOf(header().title) + 1, m_tabs);
+    header().row->setStretchFactor(header().subtitle, 0);
+    header().row->addWidget(filterField(), 100);
+    header().row->addWidget(m_menu);
+    filterBar()->row()->addStretch(1);
+    column()->insertWidget(column()->indexOf(table()) + 1, table()->newRowsButton());
+    connect(filterBar(), &FilterBar::parsed, this, &InboxPage::showFilterBar);
+    connect(filterBar()->panelButton(), &Button::toggled, this, &InboxPage::showFilterBar);
+    showFilterBar();
+}
+
+// The bar below the title has the views and the filter's controls and errors. Most of the time none is needed.
+void InboxPage::showFilterBar()
+{
+    filterBar()->setVisible(m_showsViews || filterBar()->panelButton()->isChecked()
+                            || !filterField()->error().isEmpty());
+}
+
+void InboxPage::fillMenu(QMenu* menu)
+{
+    menu->clear();
+    QAction* views = menu->addAction(tr("Views and filters"), this, [this](bool isShown) {
+        m_showsViews = isShown;
+        filterBar()->panelButton()->setChecked(false);
+        showFilterBar();
     });
-    // A hidden inbox is counted when work, alarms or the Unknown count change, and not after every payment.
+    views->setCheckable(true);
+    views->setChecked(m_showsViews);
+    menu->addAction(tr("Resolved cases"), this, [this] { showFiltered(kResolved); });
+    menu->addAction(tr("Shift handover"), this, [this] { Q_EMIT listWanted(u"handover"_s, {}); });
+    menu->addAction(tr("Export…"), this, &ListPage::exportList);
+}
+
+// A hidden inbox is counted when work, alarms or the Unknown count change, and not after every payment.
+void InboxPage::connectChanges()
+{
+    const auto onWork = [this] { isVisible() && !table()->isAiming() ? refreshRows() : readCounts(); };
     QTimer::singleShot(0, this, [this] {
         if (const Pulse* pulse = window()->findChild<Pulse*>())
             connect(pulse, &Pulse::changed, this, [this, pulse] {
-                if (pulse->facts() && std::exchange(m_unknown, pulse->facts()->unknown) != pulse->facts()->unknown)
-                    readCount();
+                if (pulse->facts() && std::exchange(m_unknown, pulse->facts()->unknown) != pulse->facts()->unknown
+                    && !isVisible())
+                    readCounts();
             });
     });
-    connect(session, &Session::alarmsChanged, this, &InboxPage::readCount);
-    connect(session, &Session::workChanged, this, &InboxPage::readCount);
-    start();
-    readCount();
-}
-
-void InboxPage::addMenus()
-{
-    const auto fill = [this](const QString& id, const std::function<void(QMenu*)>& addEntries) {
-        auto* entries = new QMenu(acts()->button(id));
-        connect(entries, &QMenu::aboutToShow, this, [entries, addEntries] {
-            entries->clear();
-            addEntries(entries);
-        });
-        acts()->button(id)->setMenu(entries);
-    };
-    fill(u"resolve"_s, [this](QMenu* entries) {
-        entries->addAction(tr("The provider executed them…"), this, [this] { trigger(u"executed"_s); });
-        entries->addAction(tr("The provider did not execute them…"), this, [this] { trigger(u"notExecuted"_s); });
+    connect(session(), &Session::alarmsChanged, this, onWork);
+    connect(session(), &Session::workChanged, this, onWork);
+    connect(&session()->acts(), &Acts::ended, this, [this] {
+        if (isVisible())
+            refreshRows();
     });
-    fill(u"more"_s, [this](QMenu* entries) {
-        entries->addAction(tr("Reassign…"), this, [this] { trigger(u"handOver"_s); })
-            ->setEnabled(acts()->button(u"take"_s)->isEnabled());
-        entries->addAction(tr("Paste a list of executed operations…"), this, [this] { resolveMany(true, {}); });
-        entries->addAction(tr("Paste a list of operations that were not executed…"), this,
-                           [this] { resolveMany(false, {}); });
-    });
-    // The button names the order, also where no column header can.
-    auto* menu = new QMenu(m_order);
-    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
-        menu->clear();
-        for (const ListOrder& one : orders()) {
-            QAction* action = menu->addAction(one.word, this, [this, one] {
-                table()->setSort(one.column, one.order);
-                Q_EMIT table()->sortRequested(one.column, one.order);
-            });
-            action->setCheckable(true);
-            action->setChecked(one.word == m_order->text());
-        }
-    });
-    m_order->setMenu(menu);
-    filterBar()->row()->addWidget(m_order);
+    connect(source(), &ListSource::received, this, &InboxPage::received);
 }
 
-void InboxPage::showOrder()
+Scope InboxPage::scope() const
 {
-    for (const ListOrder& one : orders())
-        if (one.column == table()->sortColumn() && one.order == table()->sortOrder())
-            m_order->setText(one.word);
-    m_order->setAccessibleName(tr("Sort: %1").arg(m_order->text()));
+    return static_cast<Scope>(m_tabs->currentIndex());
 }
 
-void InboxPage::showAges()
+void InboxPage::showScope(Scope scope)
 {
-    const QStringList words{tr("Under 5 min"), tr("5 to 30 min"), tr("30 min to 2 h"), tr("2 to 24 h"),
-                            tr("Over 24 h")};
-    const auto counted = [this](const QString& word, const Sums& sums) {
-        return m_summary.isRead ? u"%1 (%2)"_s.arg(word, formatter().count(sums.items)) : word;
-    };
-    m_ages->setWord(u"all"_s, counted(tr("All"), m_summary.all));
-    for (int age = 0; age < kAges; ++age)
-        m_ages->setWord(QString::number(age), counted(words.at(age), m_summary.ages.at(static_cast<std::size_t>(age))));
-    m_ages->setAccessibleName(tr("Age"));
-}
-
-QString InboxPage::subtitle() const
-{
-    const QStringList sums = m_summary.unknown.money.texts();
-    return sums.isEmpty() || !m_onlyUnknown ? QString() : tr("At risk: %1").arg(sums.join(u" · "_s));
+    m_tabs->setCurrentIndex(static_cast<int>(scope));
 }
 
 void InboxPage::showFiltered(const QString& filter)
 {
-    m_ages->choose(u"all"_s);
-    m_causes->clearChoice();
-    source()->narrow(chosen());
-    ListPage::showFiltered(filter == u"tab:refunds"       ? u"kind:refund"_s
-                           : filter == u"tab:withdrawals" ? u"kind:withdrawal"_s
-                                                          : filter);
+    table()->setSort({}, Qt::AscendingOrder);
+    ListPage::showFiltered(filter);
+    if (!filter.isEmpty())
+        showScope(Scope::All);
     requery();
-}
-
-void InboxPage::refreshRows()
-{
-    model()->refresh();
-    readSummary();
-}
-
-// One at a time: cancelling the previous one would leave a large outage without any.
-void InboxPage::readSummary()
-{
-    m_isSummaryDue = std::exchange(m_isReadingSummary, true);
-    if (m_isSummaryDue)
-        return;
-    session()->ask(Lane::Read, {summaryQuery(m_onlyUnknown)}, this, [this](const Answer& got) {
-        m_isReadingSummary = false;
-        if (got.failed())
-            return; // the list reports it
-        m_summary = summaryOf(got);
-        m_causes->setReading(m_summary, session()->serverNowUs());
-        showAges();
-        setCount(m_summary.all.items);
-        if (source()->narrow(chosen())) // an outage that goes on is the same choice, with more operations
-            model()->refresh();
-        if (m_isSummaryDue)
-            readSummary();
-        updateSoon();
-    });
-}
-
-// The window counts Unknown operations itself, in Pulse.
-void InboxPage::readCount()
-{
-    if (m_onlyUnknown || isVisible() || !session()->state().reads()
-        || !whyNot(session()->facts().role, u"operations"_s).isEmpty())
-        return;
-    session()->ask(Lane::Read, kept({statement(sql::console::inbox::count)}), this, [this](const Answer& got) {
-        if (!got.failed())
-            setCount(got.rows.front().front().int64(0));
-    });
-}
-
-void InboxPage::setCount(std::int64_t count)
-{
-    if (!m_onlyUnknown && std::exchange(m_count, static_cast<int>(count)) != count)
-        Q_EMIT badgeChanged();
-}
-
-Narrowed InboxPage::chosen() const
-{
-    Narrowed chosen;
-    if (const Cause* cause = m_causes->chosen())
-        chosen.cause = Cause{cause->provider, cause->reason, cause->firstUs, cause->lastUs, {}};
-    if (m_causes->isSinglesChosen())
-        chosen.ids = m_summary.singleIds;
-    if (m_ages->chosen() != u"all")
-        chosen.age = m_ages->chosen().toInt();
-    chosen.words = filter();
-    return chosen;
 }
 
 void InboxPage::requery()
 {
-    source()->narrow(chosen());
-    showOrder();
+    const bool listsResolved = splitTerms(filter()).contains(kResolved);
+    if (table()->sortColumn().isEmpty())
+        table()->setSort({}, listsResolved ? Qt::DescendingOrder : Qt::AscendingOrder);
+    m_tabs->setEnabled(!listsResolved);
+    source()->setScope(scope());
     ListPage::requery();
+    if (std::exchange(m_listsResolved, listsResolved) != listsResolved) // their cursors differ
+        model()->startOver(PageQuery(model()->query()));
+}
+
+void InboxPage::refreshRows()
+{
+    if (session()->state().reads())
+        model()->refresh();
+}
+
+// A page of problems has the counts too, but only an unfiltered one has the badge.
+void InboxPage::received(const Answer& answer)
+{
+    const Rows& rows = answer.rows.front();
+    const bool hasCounts = !rows.isEmpty() && rows.front().text(0).contains(u'/');
+    if (hasCounts)
+        takeCounts(rows, model()->query().filter);
+    if (!hasCounts || !filter().isEmpty())
+        readCounts();
+    updateSoon();
+}
+
+// One reading at a time: cancelling the previous one would leave a large outage without any.
+void InboxPage::readCounts()
+{
+    if (!session()->state().reads() || (!isVisible() && !whyNot(session()->facts().role, u"operations"_s).isEmpty()))
+        return;
+    m_isCountDue = std::exchange(m_isCounting, true);
+    if (m_isCountDue)
+        return;
+    QVector<Query> queries{*source()->countsQuery({})};
+    const QString shown = filter();
+    if (const auto matching = source()->countsQuery(shown); matching && !shown.isEmpty() && isVisible())
+        queries << *matching;
+    session()->ask(Lane::Read, queries, this, [this, shown](const Answer& got) {
+        m_isCounting = false;
+        if (!got.failed()) { // else the list reports it
+            takeCounts(got.rows.front(), {});
+            if (got.rows.size() > 1)
+                takeCounts(got.rows.back(), shown);
+        }
+        if (m_isCountDue)
+            readCounts();
+    });
+}
+
+void InboxPage::takeCounts(const Rows& rows, const QString& filter)
+{
+    const ProblemCounts counts = ProblemSource::countsOf(rows);
+    if (filter.isEmpty() && std::exchange(m_badge, counts.mine) != counts.mine)
+        Q_EMIT badgeChanged();
+    if (filter == this->filter() && std::exchange(m_counts, counts) != counts) {
+        retranslate();
+        table()->setEmptyText(emptyText());
+    }
+    if (source()->takeLabels(rows) && hasWords(this->filter()) && isVisible())
+        refreshRows();
+}
+
+InboxProblem InboxPage::problemAt(int row) const
+{
+    return model()->raw(row, kProblemCell).value<InboxProblem>();
+}
+
+int InboxPage::rowWith(const QString& itemId) const
+{
+    for (int row = 0; row < model()->rowCount(); ++row)
+        if (const InboxProblem problem = problemAt(row); problem.id == itemId || problem.itemIds.contains(itemId))
+            return row;
+    return -1;
+}
+
+void InboxPage::showRecord(const QString& id)
+{
+    if (const int row = model()->rowOf(id); row >= 0) {
+        m_shown = problemAt(row);
+        detail()->showProblem(m_shown);
+    }
+}
+
+// The panel follows its row to the approver and back, but stays with an item that was opened by a link.
+void InboxPage::followSelection()
+{
+    const int row = model()->rowOf(table()->currentId());
+    if (row < 0)
+        return;
+    const InboxProblem now = problemAt(row);
+    const bool showsRow = detail()->recordId() == m_shown.panelId() || detail()->recordId() == m_shown.id;
+    if (now.id == m_shown.id && showsRow
+        && (now.panelId() != m_shown.panelId() || (now.count > 1 && now != m_shown) || now.count != m_shown.count))
+        showRecord(now.id);
+}
+
+void InboxPage::open(const QString& id)
+{
+    const QString itemId = QString(id).replace(u"proposal/"_s, u"suggestion/"_s);
+    const int row = rowWith(itemId);
+    const bool isWholeRow = row >= 0 && model()->recordId(row) == itemId && problemAt(row).count > 1;
+    if (row >= 0 && (isWholeRow || problemAt(row).count == 1))
+        table()->select(model()->recordId(row));
+    else
+        table()->clearSelection();
+    isWholeRow ? showRecord(itemId) : detail()->open(itemId);
+    if (!detail()->recordId().isEmpty())
+        Q_EMIT inspectorWanted(true);
+}
+
+PagePlace InboxPage::place() const
+{
+    return {QString::number(m_tabs->currentIndex()) + u' ' + filter(), detail()->recordId()};
+}
+
+void InboxPage::goTo(const PagePlace& place)
+{
+    if (const QString wanted = place.filter.section(u' ', 1); wanted != filter())
+        showFiltered(wanted);
+    m_tabs->setCurrentIndex(place.filter.section(u' ', 0, 0).toInt());
+    if (!place.record.isEmpty())
+        open(place.record);
+}
+
+void InboxPage::tick()
+{
+    ListPage::tick();
+    table()->mainView()->viewport()->update(); // the deadlines count down
+}
+
+QStringList InboxPage::selectedItems(bool onlySubjects) const
+{
+    QStringList ids;
+    for (const int row : table()->selectedRows()) {
+        const InboxProblem problem = problemAt(row);
+        ids << (onlySubjects && problem.count == 1 ? QStringList{problem.panelId()} : problem.workIds());
+    }
+    return ids;
+}
+
+int InboxPage::subjectCount() const
+{
+    const auto items = static_cast<int>(selectedItems(false).size());
+    return items > recovery::kMostIds ? items : WorkPage::subjectCount();
+}
+
+void InboxPage::forSubjects(std::function<void(const QStringList&)> then)
+{
+    then(selectedItems(m_takesNote));
+}
+
+// A note goes only to the item whose panel shows the problem.
+void InboxPage::trigger(const QString& id)
+{
+    m_takesNote = id == u"note";
+    WorkPage::trigger(id);
+}
+
+QString InboxPage::subjectLine() const
+{
+    const QVector<int> rows = table()->selectedRows();
+    return rows.size() == 1 ? problemTitle(problemAt(rows.front())) : WorkPage::subjectLine();
+}
+
+// The list has buttons only for what the panel's action row cannot do.
+void InboxPage::updateActions()
+{
+    followSelection();
+    WorkPage::updateActions();
+    const qsizetype selected = table()->selectedRows().size();
+    for (const auto& [id, action] : m_rowActions.asKeyValueRange()) {
+        action->setText(acts()->button(id)->text());
+        action->setEnabled(acts()->button(id)->isEnabled());
+        action->setVisible(selected == 1);
+    }
+    acts()->setVisible(selected > 1 || (selected == 1 && (!showsInspector() || !detail()->actionRow())));
+}
+
+QStringList InboxPage::statusParts() const
+{
+    QStringList parts = ListPage::statusParts().mid(0, 1);
+    AmountSums sum;
+    const QVector<int> rows = table()->selectedRows();
+    for (const int row : rows)
+        if (const std::optional<Amount> amount = problemAt(row).amount)
+            sum.add(*amount);
+    if (rows.size() > 1)
+        parts << tr("%1 selected: %2").arg(formatter().count(rows.size()), sum.text());
+    return parts;
 }
 
 EmptyText InboxPage::emptyText() const
 {
-    if (chosen() != Narrowed())
+    const bool hasOthers = m_counts.mine + m_counts.others > 0 && !m_listsResolved;
+    if (!filter().isEmpty())
         return {EmptyText::Kind::NothingMatches, tr("No items match."),
-                !filter().isEmpty()     ? tr("Clear the filter to see all items.")
-                : m_causes->hasChoice() ? tr("The list is limited to the cause chosen above.")
-                                        : tr("The list is limited to the age chosen above."),
-                tr("Show all")};
-    if (m_onlyUnknown)
-        return {EmptyText::Kind::AllDone,
-                tr("Nothing is Unknown."),
-                tr("Operations that are pending at a provider appear here once they are overdue."),
-                {}};
+                hasOthers ? tr("Another tab has matching items.") : tr("Clear the filter to see all items."),
+                hasOthers ? tr("Show all") : tr("Clear filter")};
+    if (scope() == Scope::Mine && hasOthers)
+        return {EmptyText::Kind::AllDone, tr("Nothing is waiting for you."),
+                tr("%n items wait for others.", nullptr, m_counts.others), tr("Show all")};
+    if (scope() == Scope::Others && hasOthers)
+        return {EmptyText::Kind::AllDone, tr("Nothing is waiting for others."), {}, {}};
     return {EmptyText::Kind::AllDone, tr("Nothing is waiting."), tr("Work that needs an operator appears here."), {}};
 }
 
 void InboxPage::onEmptyAction()
 {
-    m_ages->choose(u"all"_s);
-    m_causes->clearChoice();
-    filterBar()->clear();
-    requery();
-}
-
-// Without a selection, actions apply to the chosen cause; but never in place of a selected item that has ended.
-bool InboxPage::meansCause() const
-{
-    return table()->selectedRows().isEmpty() && !table()->isSelectionAway() && m_causes->chosen();
-}
-
-int InboxPage::subjectCount() const
-{
-    const std::int64_t listed = model()->total().value_or(RecordTotal()).count;
-    return meansCause() ? static_cast<int>(std::min<std::int64_t>(listed, kMostIds)) : WorkPage::subjectCount();
-}
-
-void InboxPage::updateActions()
-{
-    const int count = subjectCount(), inquiries = model()->columnOf(u"asked"_s);
-    const auto isUnknown = [&](int row) { return model()->raw(row, inquiries).isValid(); };
-    const bool hasUnknown = meansCause() ? count > 0 : std::ranges::any_of(table()->selectedRows(), isUnknown);
-    for (const QString& action : {u"resolve"_s, u"ask"_s})
-        acts()->setAllowed(action, hasUnknown && count <= kMostIds && obstacle().isEmpty());
-    acts()->setAllowed(u"more"_s, obstacle().isEmpty());
-    WorkPage::updateActions();
-    if (const std::int64_t listed = model()->total().value_or(RecordTotal()).count; meansCause())
-        acts()->setSelectionText(listed > count
-                                     ? tr("Oldest %1 of %2").arg(formatter().count(count), formatter().count(listed))
-                                     : tr("%n with the same cause", nullptr, count));
-    if (count == 0 && obstacle().isEmpty() && !table()->isSelectionAway())
-        acts()->setReason(meansCause() ? tr("The list is loading.") : tr("Select items or a cause."));
-}
-
-void InboxPage::trigger(const QString& id)
-{
-    if (id != u"executed"_s && id != u"notExecuted"_s)
-        return WorkPage::trigger(id);
-    forSubjects([this, id](QStringList ids) {
-        ids.removeIf([](const QString& one) { return !isRecordId(one); });
-        if (!ids.isEmpty())
-            resolveMany(id == u"executed"_s, ids);
-    });
-}
-
-void InboxPage::resolveMany(bool isExecuted, const QStringList& ids)
-{
-    const QString kind = isExecuted ? u"resolve_many_charged"_s : u"resolve_many_not_charged"_s;
-    auto* dialog = new actions::RequestDialog(session(), kind, actions::bulkSubject(kind, ids), this);
-    connect(dialog, &actions::RequestDialog::requested, this, [this] {
-        showResult(MessageBand::Kind::Quiet, tr("The request awaits approval."),
-                   tr("Follow it on the Approvals page."));
-        refreshNow();
-    });
-    dialog->open();
-}
-
-// All of a cause are read anew, also what the list has not read yet, and no more than were counted.
-void InboxPage::forSubjects(std::function<void(const QStringList&)> then)
-{
-    if (!meansCause())
-        return then(table()->selectedIds());
-    const std::optional<Query> query = source()->idsQuery(subjectCount());
-    if (!query)
-        return; // the list says so
-    session()->ask(Lane::Inspector, {*query}, this, [this, then](const Answer& got) {
-        if (got.failed()) {
-            const Problem problem = problemOf(*got.error);
-            return showResult(MessageBand::Kind::Failed, tr("Nothing was changed.") + u' ' + problem.what,
-                              problem.whatToDo);
-        }
-        QStringList all;
-        for (const Row& row : got.rows.front())
-            all << row.text(0).section(u'/', 1); // a cause has only operations
-        then(all);
-    });
-}
-
-QString InboxPage::subjectLine() const
-{
-    return meansCause() ? causeSentence(*m_causes->chosen(), session()->serverNowUs()) : WorkPage::subjectLine();
+    if (m_counts.mine + m_counts.others > 0 && !m_listsResolved)
+        showScope(Scope::All);
+    else
+        clearFilter();
 }
 
 void InboxPage::retranslate()
 {
-    filterField()->setPlaceholderText(
-        tr("field:value, for example kind:refund or amount>%1").arg(formatter().amount(100'000, 2)));
-    filterField()->setToolTip(inboxTerms().fields.join(u": "_s) + u':');
-    acts()->button(u"resolve"_s)->setText(tr("Resolve"));
-    acts()->button(u"ask"_s)->setText(tr("Inquire now"));
-    acts()->button(u"more"_s)->setText(tr("More"));
-    showAges();
-    showOrder();
+    const std::array<std::pair<QString, int>, 3> tabs{{{tr("For me"), m_counts.mine},
+                                                       {tr("Waiting for others"), m_counts.others},
+                                                       {tr("All"), m_counts.mine + m_counts.others}}};
+    for (int tab = 0; const auto& [name, count] : tabs) {
+        m_tabs->setTabText(tab, name);
+        m_tabs->setCount(tab++, count);
+    }
+    m_tabs->setAccessibleName(tr("Whose work"));
+    filterField()->setPlaceholderText(tr("Filter"));
+    m_menu->setAccessibleName(tr("Views, handover and export"));
+    m_menu->setToolTip(m_menu->accessibleName());
 }
 
 } // namespace tekil::ui::inbox

@@ -218,7 +218,7 @@ private:
     {
         if (!purpose.isEmpty() && purpose != u"general" && (purpose != u"collection" || owner.isEmpty()))
             return purposeName(purpose);
-        return owner.isEmpty() ? u"–"_s : owner;
+        return owner.isEmpty() ? u"–"_s : collectionName(owner);
     }
 
     static QString stateWordOf(const QString& name)

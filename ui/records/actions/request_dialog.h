@@ -71,7 +71,6 @@ public:
     QComboBox* reasonCodeField() const { return m_reasonCode; }
     QPlainTextEdit* reasonField() const { return m_reason; } // the comment, which also describes the evidence
     QComboBox* evidenceKindField() const { return m_evidenceKind; }
-    QPlainTextEdit* evidenceField() const { return m_reason; }
     BulkView* bulkView() const { return m_bulk; } // null for other kinds
     bool hasPreview() const { return !m_preview.isEmpty(); }
     // Reads the file and sends it to be kept as evidence; what went wrong is told under the field.

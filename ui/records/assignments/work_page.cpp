@@ -26,6 +26,10 @@ WorkPage::WorkPage(Session* session, QString prefix, ListSpec spec)
 {
     addKey(u"O"_s, u"note"_s);
     addKey(u"T"_s, u"take"_s);
+    connect(table(), &RecordTable::currentChanged, this, [this, shown = QString()](const QString& id) mutable {
+        if (!id.isEmpty() && std::exchange(shown, id) != id) // a result is about the previous selection
+            resultBand()->hide();
+    });
 }
 
 bool WorkPage::isAllMine() const

@@ -26,10 +26,10 @@ protected:
     virtual void forSubjects(std::function<void(const QStringList&)> then) { then(table()->selectedIds()); }
     virtual QString subjectLine() const;
     virtual int assigneeCell() const { return model()->columnOf(QStringLiteral("with")); }
+    void send(Work work, QStringList ids, const QString& subject, const QString& text = {});
 
 private:
     bool isAllMine() const;
-    void send(Work work, QStringList ids, const QString& subject, const QString& text = {});
     void showTally(Work work, const Tally& tally, bool isQueued);
 
     const QString m_prefix;

@@ -26,6 +26,7 @@ QString nameOf(Work work)
     case Work::HandOver: return u"hand_over"_s;
     case Work::Note: return u"note"_s;
     case Work::AskNow: return u"ask_now"_s;
+    case Work::Dismiss: return u"dismiss"_s;
     }
     return {};
 }
@@ -38,6 +39,7 @@ QString lineOf(Work work, const QString& subject, const QString& text)
     case Work::HandOver: return Words::tr("reassign %1 to %2", "payments, a person").arg(subject, text);
     case Work::Note: return Words::tr("add a note to %1", "payments").arg(subject);
     case Work::AskNow: return Words::tr("status inquiry for %1", "payments").arg(subject);
+    case Work::Dismiss: return Words::tr("dismiss %1", "payments").arg(subject);
     }
     return {};
 }
@@ -46,12 +48,18 @@ QString lineOf(Work work, const QString& subject, const QString& text)
 
 Act workAct(Work work, const QStringList& operationIds, const QString& subject, const QString& text)
 {
-    const bool hasText = work == Work::HandOver || work == Work::Note;
+    const bool hasText = work == Work::HandOver || work == Work::Note || work == Work::Dismiss;
     return {statement(sql::console::desk::work,
                       {{u":act"_s, nameOf(work)},
                        {u":ids"_s, QString(u"{\""_s + operationIds.join(u"\",\""_s) + u"\"}"_s)},
                        {u":words"_s, hasText ? QVariant(text) : QVariant(QMetaType::fromType<QString>())}}),
             lineOf(work, subject, text)};
+}
+
+Act referAct(const QString& paymentId, const QString& subject, const QString& note)
+{
+    return {statement(sql::console::desk::refer, {{u":payment_id"_s, paymentId}, {u":note"_s, note}}),
+            Words::tr("send %1 to operations", "a payment").arg(subject)};
 }
 
 Query peopleQuery()
@@ -81,6 +89,7 @@ QString tallySentence(Work work, const Tally& tally, std::int64_t queuedSinceUs)
     case Work::GiveBack: return Words::tr("%n unassigned.", nullptr, tally.done);
     case Work::HandOver: return Words::tr("%n reassigned.", nullptr, tally.done);
     case Work::Note: return Words::tr("Note added to %n items.", nullptr, tally.done);
+    case Work::Dismiss: return Words::tr("%n dismissed.", nullptr, tally.done);
     case Work::AskNow:
         return queuedSinceUs > 0
                    ? Words::tr("%n queued since %1: no running engine has the recovery role.", nullptr, tally.done)

@@ -7,10 +7,12 @@
 
 namespace tekil::ui::recovery {
 
-enum class Work : std::uint8_t { Take, GiveBack, HandOver, Note, AskNow };
+enum class Work : std::uint8_t { Take, GiveBack, HandOver, Note, AskNow, Dismiss };
 
 // `text` is the note, or the login of who gets them. `subject` names them in the act's line: "invoice 45982".
 Act workAct(Work work, const QStringList& operationIds, const QString& subject, const QString& text);
+
+Act referAct(const QString& paymentId, const QString& subject, const QString& note);
 
 Query peopleQuery(); // rows: login, role
 

@@ -2,6 +2,7 @@
 #include "ui/records/cases/case_detail.h"
 
 #include "ui/records/actions/action_words.h"
+#include "ui/records/cases/case_requests.h"
 #include "ui/records/cases/case_words.h"
 #include "ui/records/operation/revision_text.h"
 #include "ui/records/payments/notes_block.h"
@@ -25,9 +26,9 @@ CaseDetail::CaseDetail(Session* session)
     QStringList requests;
     for (const actions::ActionKind& kind : actions::actionKinds())
         requests << kind.code;
-    arrange(stacked({m_evidence, m_whatToDo, m_outcome, m_differences, m_toldTitle, m_told, m_notes}), requests);
-    for (const QString& link : {u"payment"_s, u"account"_s, u"file"_s, u"request"_s})
-        acts()->add(link, {}, {}, link == u"payment");
+    arrange(stacked({m_evidence, m_whatToDo, m_outcome, m_differences, m_notes, m_toldTitle, m_told}), requests);
+    for (const QString& id : {u"resolve"_s, u"payment"_s, u"account"_s, u"file"_s, u"request"_s})
+        acts()->add(id, {});
     connect(m_evidence, &evidence::EvidenceView::recordWanted, this, &DetailView::recordWanted);
     connect(session, &Session::stateChanged, this, &CaseDetail::showActs);
     retranslate();
@@ -138,22 +139,32 @@ void CaseDetail::showActs()
     if (!m_record)
         return;
     const QString blocked = obstacle(m_record->request.has_value());
-    bool any = false;
-    for (const actions::ActionKind& kind : actions::actionKinds()) {
-        const QString& act = kind.code;
-        const bool fits = std::any_of(m_record->ends.begin(), m_record->ends.end(),
-                                      [&](const CaseEnd& end) { return end.act == act; });
-        any = any || fits;
-        acts()->setOffered(act, fits);
-        acts()->button(act)->setText(kind.text({.caseKind = m_record->kind}).caseButton);
-        acts()->setAllowed(act, blocked.isEmpty());
+    QStringList outcomes, possible;
+    for (const actions::ActionKind& kind : actions::actionKinds())
+        acts()->setOffered(kind.code, std::ranges::count(m_record->actions, kind.code, &PossibleAction::action) > 0);
+    for (const PossibleAction& one : std::as_const(m_record->actions)) {
+        if (!acts()->button(one.action)) // of a newer database
+            continue;
+        acts()
+            ->button(one.action)
+            ->setText(actions::actionKind(one.action).text({.caseKind = m_record->kind}).caseButton);
+        acts()->setObstacle(one.action, blocked.isEmpty() ? actionObstacleText(one.obstacle) : blocked);
+        if (one.isOutcome())
+            outcomes << one.action;
+        else if (one.obstacle.isEmpty())
+            possible << one.action;
     }
+    acts()->setMembers(u"resolve"_s, outcomes);
+    acts()->setOffered(u"resolve"_s, !outcomes.isEmpty());
+    acts()->setObstacle(u"resolve"_s, blocked);
     acts()->button(u"payment"_s)->setText(transfers::openLinkText(m_record->operationId));
     acts()->setOffered(u"payment"_s, !m_record->paymentState.isEmpty());
     acts()->setOffered(u"account"_s, ownAccount() != 0);
     acts()->setOffered(u"file"_s, tellingFile() != 0);
     acts()->setOffered(u"request"_s, !m_record->resolutions.isEmpty());
-    acts()->setReason(any ? blocked : QString());
+    const QStringList ways = outcomes.isEmpty() ? possible : QStringList{u"resolve"_s} + possible;
+    acts()->fold((ways + QStringList{u"payment"_s}).mid(0, 2),
+                 !ways.isEmpty() && (m_record->isOpen || m_record->isRefundDue));
 }
 
 void CaseDetail::act(const QString& id)
@@ -168,13 +179,14 @@ void CaseDetail::act(const QString& id)
         return Q_EMIT recordWanted(u"reconciliation"_s, u"file/%1"_s.arg(tellingFile()));
     if (id == u"request"_s)
         return Q_EMIT recordWanted(u"approvals"_s, m_record->resolutions.back().requestId);
-    for (const CaseEnd& end : m_record->ends)
-        if (end.act == id)
-            return Q_EMIT endWanted(end.act, end.objectId);
+    const auto chosen = std::ranges::find(m_record->actions, id, &PossibleAction::action);
+    if (chosen != m_record->actions.end() && recordId() == QString::number(m_record->id))
+        requestEnd(session(), id, chosen->objectId, *m_record, this, [this](const QString&) { refresh(); });
 }
 
 void CaseDetail::retranslate()
 {
+    acts()->button(u"resolve"_s)->setText(tr("Resolve"));
     acts()->button(u"account"_s)->setText(tr("Show account"));
     acts()->button(u"file"_s)->setText(tr("Open file"));
     acts()->button(u"request"_s)->setText(tr("Open approval"));

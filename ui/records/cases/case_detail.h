@@ -24,9 +24,6 @@ public:
     const std::optional<CaseRecord>& record() const { return m_record; }
     ChangeTable* differences() const { return m_differences; }
 
-Q_SIGNALS:
-    void endWanted(const QString& act, const QString& objectId); // a request that could end it is to be asked for
-
 private:
     QVector<Query> queries() const override { return caseQueries(recordId().toLongLong()); }
     void received(const Answer& got) override;

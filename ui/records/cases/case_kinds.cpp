@@ -32,7 +32,7 @@ constexpr std::array<Kind, 42> kKinds{{
                                     "charge as refunded. The merchant "
                                     "can submit a new payment.")},
     {"late_decline", QT_TRANSLATE_NOOP("CaseWords", "Declined after completion"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider has declined a completed payment, or has retracted such a decline."),
+     QT_TRANSLATE_NOOP("CaseWords", "A later report from the provider contradicts this payment's outcome."),
      QT_TRANSLATE_NOOP(
          "CaseWords",
          "Confirm with the provider, then post the difference. That corrects the payment and its invoice.")},

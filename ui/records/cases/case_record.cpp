@@ -21,14 +21,6 @@ std::optional<Amount> amountIn(const Row& row, int minor, int currency, int expo
     return Amount{row.int64(minor), static_cast<int>(row.int64(exponent)), row.text(currency)};
 }
 
-// An end that only lacks what the form will ask for is one; who may ask for it is told by the role.
-bool isWayOut(const Row& row)
-{
-    static const QStringList open{u"amount_invalid"_s, u"evidence_invalid"_s,   u"evidence_missing"_s, u"not_allowed"_s,
-                                  u"exceeds"_s,        u"refund_at_provider"_s, u"refund_reported"_s};
-    return row.isNull(2) || open.contains(row.text(2));
-}
-
 QVariant caseKey(std::int64_t caseId)
 {
     return QString::number(caseId);
@@ -39,7 +31,7 @@ QVariant caseKey(std::int64_t caseId)
 QVector<Query> caseQueries(std::int64_t caseId)
 {
     QVector<Query> queries;
-    for (const sql::Statement& one : {sqlRoom::caseRecord, sqlRoom::caseFacts, sqlRoom::caseNotes, sqlRoom::caseEnds,
+    for (const sql::Statement& one : {sqlRoom::caseRecord, sqlRoom::caseFacts, sqlRoom::caseNotes, sqlRoom::caseActions,
                                       sqlRoom::caseRequest, sqlRoom::caseExtraCharges, sqlRoom::caseResolutions})
         queries << statement(one, {{u":case_id"_s, caseKey(caseId)}});
     return queries;
@@ -77,9 +69,7 @@ std::optional<CaseRecord> caseOf(const Answer& answer)
     for (const Row& fact : answer.rows.at(1))
         record.facts << CaseFact{fact.int64(0), QJsonDocument::fromJson(fact.text(2).toUtf8()).object()};
     record.notes = payments::deskNotesOf(answer.rows.at(2));
-    for (const Row& end : answer.rows.at(3))
-        if (isWayOut(end))
-            record.ends << CaseEnd{end.text(0), end.text(1)};
+    record.actions = possibleActionsOf(QJsonDocument::fromJson(answer.rows.at(3).front().text(0).toUtf8()).array());
     if (!answer.rows.at(4).isEmpty()) {
         const Row& request = answer.rows.at(4).front();
         record.request = OpenRequest{request.text(0), request.text(1), request.text(2), request.int64(3)};
@@ -97,24 +87,6 @@ std::optional<CaseRecord> caseOf(const Answer& answer)
             request.int64Or(5, 0),
             request.text(6)};
     return record;
-}
-
-Query caseCountsQuery()
-{
-    return statement(sqlRoom::caseCounts);
-}
-
-CaseCounts caseCountsOf(const Rows& rows)
-{
-    CaseCounts counts;
-    for (const Row& row : rows) {
-        if (const auto sum = amountIn(row, 2, 0, 1))
-            counts.atRisk << *sum;
-        counts.open += static_cast<int>(row.int64(3));
-        counts.overdue += static_cast<int>(row.int64(4));
-        counts.mine += static_cast<int>(row.int64(5));
-    }
-    return counts;
 }
 
 } // namespace tekil::ui::reconciliation

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/action_words.h"
+#include "ui/records/operation/possible_actions.h"
 #include "ui/records/payments/desk_standing.h"
 #include "ui/records/payments/payment_cost.h"
 #include "ui/toolkit/db/acts.h"
@@ -19,13 +20,6 @@ struct CaseFact {
     std::int64_t atUs = 0;
     QJsonObject facts;
     friend bool operator==(const CaseFact&, const CaseFact&) = default;
-};
-
-// A request that could end the case, by the words of the functions that will look at it.
-struct CaseEnd {
-    QString act; // "force_match"
-    QString objectId;
-    friend bool operator==(const CaseEnd&, const CaseEnd&) = default;
 };
 
 struct OpenRequest {
@@ -61,7 +55,7 @@ struct CaseRecord {
     bool isTakerAway = false, isMine = false;
     QVector<CaseFact> facts; // the first truth first
     QVector<payments::DeskNote> notes;
-    QVector<CaseEnd> ends;
+    QVector<PossibleAction> actions;
     std::optional<OpenRequest> request;
     bool isRefundDue = false; // resolved in the ledger, but the customer is still owed an extra charge
     QVector<payments::ExtraCharge> extraCharges;
@@ -72,14 +66,5 @@ struct CaseRecord {
 
 QVector<Query> caseQueries(std::int64_t caseId);
 std::optional<CaseRecord> caseOf(const Answer& answer); // nothing where there is no such case
-
-// What is open, for the head of the page and the rail.
-struct CaseCounts {
-    int open = 0, overdue = 0, mine = 0;
-    QVector<Amount> atRisk; // the largest first; a sum that int64 cannot hold is left out
-    friend bool operator==(const CaseCounts&, const CaseCounts&) = default;
-};
-Query caseCountsQuery();
-CaseCounts caseCountsOf(const Rows& rows);
 
 } // namespace tekil::ui::reconciliation

@@ -51,9 +51,23 @@ void requestOfPayment(Session* session, const QString& act, const QString& opera
                  });
 }
 
+void requestMatch(Session* session, const CaseRecord& about, QWidget* over, const Requested& then)
+{
+    auto* choose = new MatchDialog(session, about, over);
+    QObject::connect(choose, &MatchDialog::chosen, over,
+                     [session, about, over, then](const QJsonObject& evidence, const QString& name) {
+                         requestMatchOf(session, QString::number(about.id), about.provider, about.atRisk, evidence,
+                                        name, over, then);
+                     });
+    choose->open();
+}
+
+} // namespace
+
 // A match of money at a provider with what it belongs to, whoever found the two.
-void openMatch(Session* session, const QString& objectId, const QString& provider, const std::optional<Amount>& amount,
-               const QJsonObject& evidence, const QString& name, QWidget* over, const Requested& then)
+void requestMatchOf(Session* session, const QString& objectId, const QString& provider,
+                    const std::optional<Amount>& amount, const QJsonObject& evidence, const QString& name,
+                    QWidget* over, const Requested& then)
 {
     RequestSubject subject = actions::subjectOf(u"force_match"_s, [=] {
         return ActionFacts{.money = moneyOf(amount), .provider = provider, .objectId = objectId, .object = name};
@@ -61,19 +75,6 @@ void openMatch(Session* session, const QString& objectId, const QString& provide
     subject.beside = evidence;
     openForm(session, u"force_match"_s, subject, over, then);
 }
-
-void requestMatch(Session* session, const CaseRecord& about, QWidget* over, const Requested& then)
-{
-    auto* choose = new MatchDialog(session, about, over);
-    QObject::connect(choose, &MatchDialog::chosen, over,
-                     [session, about, over, then](const QJsonObject& evidence, const QString& name) {
-                         openMatch(session, QString::number(about.id), about.provider, about.atRisk, evidence, name,
-                                   over, then);
-                     });
-    choose->open();
-}
-
-} // namespace
 
 void requestEnd(Session* session, const QString& act, const QString& objectId, const CaseRecord& about, QWidget* over,
                 const Requested& then)
@@ -98,10 +99,18 @@ void requestEnd(Session* session, const QString& act, const QString& objectId, c
     openForm(session, act, subject, over, then);
 }
 
+void requestOfCase(Session* session, const QString& act, const QString& caseId, QWidget* over, const Requested& then)
+{
+    session->ask(Lane::Inspector, caseQueries(caseId.toLongLong()), over, [=](const Answer& got) {
+        if (const std::optional<CaseRecord> about = got.failed() ? std::nullopt : caseOf(got))
+            requestEnd(session, act, caseId, *about, over, then);
+    });
+}
+
 void requestProposed(Session* session, const Proposal& proposal, QWidget* over, const Requested& then)
 {
-    openMatch(session, proposal.objectId, proposal.provider, proposal.amount, proposal.evidence, proposalWord(proposal),
-              over, then);
+    requestMatchOf(session, proposal.objectId, proposal.provider, proposal.amount, proposal.evidence,
+                   proposalWord(proposal), over, then);
 }
 
 void requestTakingBack(Session* session, const PayoutRecord& payout, QWidget* over, const Requested& then)

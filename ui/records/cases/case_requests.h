@@ -1,5 +1,4 @@
-// Asks, by the form of ui/pages/inbox/approvals, for what two people decide: an end for a case, another look at a
-// payout, and the release of what a file proves.
+// Opens the request form for the actions on cases, suggested matches, payouts and settlement files.
 #pragma once
 
 #include "ui/records/cases/case_record.h"
@@ -13,9 +12,14 @@ namespace tekil::ui::reconciliation {
 
 using Requested = std::function<void(const QString& requestId)>;
 
-// act: as in CaseEnd. `then` is called once a request stands.
+// `act` and `objectId` are those of a PossibleAction. `then` is called once a request stands.
 void requestEnd(Session* session, const QString& act, const QString& objectId, const CaseRecord& about, QWidget* over,
                 const Requested& then);
+// The same for a case that has not been read yet.
+void requestOfCase(Session* session, const QString& act, const QString& caseId, QWidget* over, const Requested& then);
+void requestMatchOf(Session* session, const QString& objectId, const QString& provider,
+                    const std::optional<Amount>& amount, const QJsonObject& evidence, const QString& name,
+                    QWidget* over, const Requested& then);
 void requestProposed(Session* session, const Proposal& proposal, QWidget* over, const Requested& then);
 // The latest arrival of a payout that has one.
 void requestTakingBack(Session* session, const PayoutRecord& payout, QWidget* over, const Requested& then);

@@ -1,6 +1,7 @@
 // Its lists are read when their tab is opened: a file may have a million lines.
 #include "ui/records/files/file_detail.h"
 
+#include "ui/records/cases/case_requests.h"
 #include "ui/records/files/file_words.h"
 #include "ui/records/files/proof_block.h"
 #include "ui/records/files/stored_reason.h"
@@ -70,7 +71,7 @@ void FileDetail::build()
     body()->insertWidget(body()->indexOf(m_pages), m_tabs);
     for (int i = 0; i < 4; ++i)
         m_tabs->add({});
-    m_pages->addWidget(stacked({m_proof, m_facts}));
+    m_pages->addWidget(stacked({m_notes, m_proof, m_facts}));
     for (const FileRows what : {FileRows::Open, FileRows::Lines, FileRows::Rejects}) {
         QWidget* place = m_places.at(at(what));
         auto* room = new QVBoxLayout(place);
@@ -112,6 +113,7 @@ void FileDetail::makeTables()
 
 void FileDetail::received(const Answer& got)
 {
+    m_notes->read(u"file"_s, recordId());
     std::optional<FileRecord> read = fileOf(got);
     if (!read)
         return showNotice(tr("File not found."), {});
@@ -200,12 +202,12 @@ void FileDetail::showActs()
     acts()->setOffered(u"payment"_s, isList);
     acts()->setAllowed(u"payment"_s, !chosenPayment().isEmpty());
     acts()->setOffered(u"release"_s, isHeld);
-    acts()->setAllowed(u"release"_s, blocked.isEmpty());
+    acts()->setObstacle(u"release"_s, blocked);
     acts()->setOffered(u"void"_s, canVoid);
-    acts()->setAllowed(u"void"_s, blocked.isEmpty());
-    acts()->setReason(isHeld || canVoid ? blocked : QString());
+    acts()->setObstacle(u"void"_s, blocked);
     acts()->setOffered(u"export"_s, m_tabs->currentIndex() != ProofTab);
-    acts()->setVisible(m_tabs->currentIndex() != ProofTab || isHeld || canVoid);
+    acts()->fold({u"release"_s, u"payment"_s, u"void"_s, u"export"_s}, isHeld);
+    acts()->setVisible(m_tabs->currentIndex() != ProofTab || isHeld || canVoid || !acts()->actions().isEmpty());
 }
 
 void FileDetail::exportRows()
@@ -225,7 +227,8 @@ void FileDetail::exportRows()
 void FileDetail::act(const QString& id)
 {
     if (id == u"release"_s || id == u"void"_s)
-        Q_EMIT requestWanted(id == u"void"_s ? u"void_settlement"_s : u"apply_settlement"_s);
+        requestOfFile(session(), id == u"void"_s ? u"void_settlement"_s : u"apply_settlement"_s, m_record->id,
+                      m_record->name, m_record->report.provider, this, [this](const QString&) { refresh(); });
     else if (id == u"export"_s)
         exportRows();
     else if (const QString payment = chosenPayment(); !payment.isEmpty())

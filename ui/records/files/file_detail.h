@@ -2,6 +2,7 @@
 // not be read.
 #pragma once
 
+#include "ui/records/assignments/item_notes.h"
 #include "ui/records/files/file_record.h"
 #include "ui/records/files/file_rows_source.h"
 #include "ui/toolkit/lists/record_inspector.h"
@@ -33,9 +34,6 @@ public:
     CountTabs* tabs() const { return m_tabs; }
     ProofBlock* proof() const { return m_proof; }
 
-Q_SIGNALS:
-    void requestWanted(const QString& kind); // to apply or to void the file
-
 private:
     void build();
     void makeTables();
@@ -63,6 +61,7 @@ private:
     std::array<FileRowsSource*, kLists> m_sources;
     std::array<KeysetModel*, kLists> m_models{};
     std::array<RecordTable*, kLists> m_tables{};
+    recovery::ItemNotes* m_notes = new recovery::ItemNotes(session());
 };
 
 } // namespace tekil::ui::reconciliation

@@ -2,6 +2,7 @@
 
 #include "sql_console.h"
 #include "ui/records/actions/reason_dialog.h"
+#include "ui/records/messages/message_dialogs.h"
 #include "ui/records/transfers/record_link.h"
 #include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/widgets/panels/facts_list.h"
@@ -54,9 +55,9 @@ QString explanationOf(const Message& message)
 } // namespace
 
 MessageDetail::MessageDetail(Session* session)
-    : RecordInspector(session), m_explanation(new Label({}, Face::Body)),
-      m_errorTitle(new Label({}, Face::Body, QFont::Bold)), m_error(new Label({}, Face::Second)),
-      m_payloadTitle(new Label({}, Face::Body, QFont::Bold)),
+    : RecordInspector(session), m_result(new MessageBand(MessageBand::Kind::Quiet)),
+      m_explanation(new Label({}, Face::Body)), m_errorTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_error(new Label({}, Face::Second)), m_payloadTitle(new Label({}, Face::Body, QFont::Bold)),
       m_payloadNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_facts(new FactsList),
       m_payload(actions::linesField(10))
 {
@@ -65,13 +66,64 @@ MessageDetail::MessageDetail(Session* session)
     m_payload->setFont(faceFont(Face::Mono));
     m_payload->setWordWrapMode(QTextOption::WrapAnywhere);
     m_error->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // a long word must not widen the pane
-    arrange(stacked({m_explanation, m_facts, m_errorTitle, m_error, m_payloadTitle, m_payloadNote, m_payload}),
-            {u"payment"_s});
-    connect(acts(), &ActionBar::triggered, this, [this] {
-        if (m_record)
-            Q_EMIT recordWanted(u"record"_s, ownerLink(m_record->message));
-    });
+    arrange(stacked({m_explanation, m_notes, m_facts, m_errorTitle, m_error, m_payloadTitle, m_payloadNote, m_payload}),
+            {u"retry"_s, u"discard"_s, u"payment"_s});
+    body()->insertWidget(body()->indexOf(acts()), m_result);
+    m_result->hide();
+    connect(session, &Session::stateChanged, this, &MessageDetail::showActions);
     MessageDetail::retranslate();
+}
+
+void MessageDetail::setParked(const QStringList& ids)
+{
+    if (!ids.contains(recordId()))
+        m_result->hide();
+    m_parked = ids;
+    showActions();
+}
+
+void MessageDetail::showActions()
+{
+    if (!m_record)
+        return;
+    const Message& message = m_record->message;
+    const auto count = static_cast<int>(m_parked.size());
+    const bool isParked = count > 0 && message.isParked && !m_isGone;
+    acts()->button(u"retry"_s)->setText(count > 1 ? tr("Resend %n messages", nullptr, count) : tr("Resend"));
+    acts()->button(u"discard"_s)->setText(tr("Discard…"));
+    for (const QString& id : {u"retry"_s, u"discard"_s}) {
+        acts()->setOffered(id, isParked);
+        acts()->setObstacle(id, obstacle(false));
+    }
+    acts()->button(u"payment"_s)->setText(transfers::openLinkText(ownerLink(message)));
+    acts()->setObstacle(u"payment"_s,
+                        message.merchant.isEmpty() ? tr("This message belongs to no known payment.") : QString());
+    acts()->fold(isParked ? QStringList{u"retry"_s, u"discard"_s} : QStringList{u"payment"_s}, isParked);
+}
+
+void MessageDetail::act(const QString& id)
+{
+    if (id == u"retry")
+        return run(MessageAction::Retry, m_parked);
+    if (id == u"payment" && m_record)
+        return Q_EMIT recordWanted(u"record"_s, ownerLink(m_record->message));
+    if (id != u"discard")
+        return;
+    auto* dialog = new DiscardDialog(this, m_parked.size());
+    connect(dialog, &DiscardDialog::confirmed, this,
+            [this, ids = m_parked](const QString& reason) { run(MessageAction::Discard, ids, reason); });
+    dialog->open();
+}
+
+void MessageDetail::run(MessageAction action, const QStringList& ids, const QString& reason)
+{
+    session()->acts().submit(messageAct(action, ids, reason), this, [this, action](const ActState& state) {
+        if (!state.isOver() || state.maySendAgain())
+            return;
+        const ActMessage result = resultOf(action, state);
+        m_result->showResult(result.kind, result.sentence, result.whatToDo);
+        refresh();
+    });
 }
 
 QVector<Query> MessageDetail::queries() const
@@ -85,6 +137,7 @@ QVector<Query> MessageDetail::queries() const
 
 void MessageDetail::received(const Answer& answer)
 {
+    m_notes->read(u"message"_s, recordId());
     std::optional<Record> record;
     const bool isGone = answer.rows.front().isEmpty();
     if (!isGone) {
@@ -120,9 +173,7 @@ void MessageDetail::showRecord(const Record& record)
         label->setVisible(!message.lastError.isEmpty());
     showFacts(record);
     showPayload(record);
-    acts()->button(u"payment"_s)->setText(transfers::openLinkText(ownerLink(message)));
-    acts()->setAllowed(u"payment"_s, !message.merchant.isEmpty());
-    acts()->setReason(message.merchant.isEmpty() ? tr("This message belongs to no known payment.") : QString());
+    showActions();
     showBody();
 }
 

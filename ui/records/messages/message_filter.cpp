@@ -115,6 +115,7 @@ MessageFilter parseMessageFilter(const QString& text)
     for (const QRegularExpressionMatch& match : term.globalMatch(text)) {
         const QString value = match.captured(2) + match.captured(3);
         QString field = match.captured(1).toLower();
+        filter.isInvoicePrefix = filter.isInvoicePrefix || (field.isEmpty() && !isUuid(value));
         if (field.isEmpty())
             field = isUuid(value) ? u"payment"_s : u"invoice"_s;
         if (const QString error = errorIn(field, value); !error.isEmpty())

@@ -11,6 +11,7 @@ namespace tekil::ui::messages {
 struct MessageFilter {
     QMap<QString, QString> terms; // each field has a fragment of its name in sql/console/messages/list.sql
     QString error = {};
+    bool isInvoicePrefix = false; // it was a word without a field
 };
 
 MessageFilter parseMessageFilter(const QString& text);

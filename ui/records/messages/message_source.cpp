@@ -35,7 +35,8 @@ ListQuery filtered(MessageList list, const MessageFilter& filter)
     ListQuery query(sql::console::messages::list);
     query.where(list == MessageList::Parked ? u"parked"_s : u"waiting"_s, {});
     for (auto term = filter.terms.begin(); term != filter.terms.end(); ++term)
-        query.where(term.key(), {{u':' + term.key(), term.value()}});
+        query.where(term.key() == u"invoice" && filter.isInvoicePrefix ? u"word"_s : term.key(),
+                    {{u':' + term.key(), term.value()}});
     return query;
 }
 

@@ -3,6 +3,7 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/cases/case_kinds.h"
+#include "ui/records/days/account_names.h"
 #include "ui/records/operation/operation.h"
 #include "ui/toolkit/widgets/inputs/controls.h"
 
@@ -19,10 +20,10 @@ RelatedRecord placeOfKind(const QString& kind, const QString& id)
         {u"target"_s, {u"accounts"_s, {}}},
         {u"account"_s, {u"accounts"_s, {}}},
         {u"request"_s, {u"approvals"_s, {}}},
-        {u"message"_s, {u"messages"_s, {}}},
-        {u"case"_s, {u"reconciliation"_s, u"case/"_s}},
+        {u"message"_s, {u"inbox"_s, u"message/"_s}},
+        {u"case"_s, {u"inbox"_s, u"case/"_s}},
         {u"payout"_s, {u"reconciliation"_s, u"payout/"_s}},
-        {u"suggestion"_s, {u"reconciliation"_s, u"proposal/"_s}},
+        {u"suggestion"_s, {u"inbox"_s, u"suggestion/"_s}},
         {u"file"_s, {u"reconciliation"_s, u"file/"_s}},
         {u"line"_s, {u"reconciliation"_s, u"file/"_s}},
         {u"bank_entry"_s, {u"reconciliation"_s, u"file/"_s}}};
@@ -42,7 +43,7 @@ QString LinkList::textOf(const Row& row)
     const QString kind = row.text(0), target = row.text(1), name = row.text(2), state = row.text(3);
     if (kind == u"source" || kind == u"target")
         return (kind == u"source" ? tr("From account %1") : tr("To account %1")).arg(target)
-               + (name.isEmpty() ? QString() : u" · "_s + name);
+               + (name.isEmpty() ? QString() : u" · "_s + collectionName(name));
     if (kind == u"request") {
         const std::optional<ActionState> known = actionStateFromName(state.toStdString());
         return tr("Approval request: %1 · %2").arg(actions::kindWord(name), known ? actions::stateWord(*known) : state);

@@ -70,6 +70,7 @@ StateWord statusWord(const QString& shownStatus)
         {u"CorrectedCompleted"_s, {Completed, QT_TRANSLATE_NOOP("OperationText", "Paid (corrected)")}},
         {u"ChargedTwice"_s, {Warning, QT_TRANSLATE_NOOP("OperationText", "Charged twice")}},
         {u"Disputed"_s, {Warning, QT_TRANSLATE_NOOP("OperationText", "Disputed")}},
+        {u"RefundFailed"_s, {Warning, QT_TRANSLATE_NOOP("OperationText", "Refund failed")}},
         {u"ChargedBack"_s, {Completed, QT_TRANSLATE_NOOP("OperationText", "Charged back")}},
         {u"PartlyRefunded"_s, {Completed, QT_TRANSLATE_NOOP("OperationText", "Partly refunded")}},
         {u"Refunded"_s, {Completed, QT_TRANSLATE_NOOP("OperationText", "Refunded")}},

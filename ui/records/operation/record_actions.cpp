@@ -3,11 +3,13 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/dispute_fields.h"
 #include "ui/records/assignments/work_dialogs.h"
+#include "ui/records/cases/case_requests.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QClipboard>
 #include <QDesktopServices>
 #include <QGuiApplication>
-#include <QMenu>
+#include <QLineEdit>
 #include <QToolTip>
 #include <QUrl>
 
@@ -17,14 +19,29 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
+QStringList outcomeIds()
+{
+    return u"resolve_charged resolve_authorized resolve_not_charged resolve_refunded resolve_not_refunded resolve_paid "
+           "resolve_not_paid"_s.split(u' ');
+}
+
 QStringList buttonIds()
 {
-    return u"ask resolve capture_payment cancel_payment reverse_payment provider update customer more"_s.split(u' ');
+    return u"force_match ask resolve"_s.split(u' ') + outcomeIds()
+           + u"refund_charge capture_payment cancel_payment reverse_payment answer dismiss update provider refer "
+             "customer note record_dispute copy"_s.split(u' ');
 }
 
 bool onlyReads(const QString& action)
 {
-    return action == u"provider" || action == u"customer" || action == u"copy" || action == u"more";
+    return action == u"provider" || action == u"customer" || action == u"copy";
+}
+
+QString buttonOf(const PossibleAction& action, const payments::PaymentRecord& record)
+{
+    return action.answersReferral()                                          ? u"answer"_s
+           : action.action == u"record_dispute" && record.kind == u"dispute" ? u"update"_s
+                                                                             : action.action;
 }
 
 } // namespace
@@ -34,79 +51,74 @@ RecordActions::RecordActions(Session* session, const std::optional<payments::Pay
 {
     for (const QString& id : buttonIds())
         add(id, {});
-    addMenu(u"resolve"_s, [this] { return m_record->outcomes; });
-    addMenu(u"more"_s, [] { return QStringList{u"note"_s, u"record_dispute"_s, u"copy"_s}; });
+    setMembers(u"resolve"_s, outcomeIds());
+    fold({});
     connect(this, &ActionBar::triggered, this, &RecordActions::run);
 }
 
-void RecordActions::addMenu(const QString& id, const std::function<QStringList()>& entries)
+const PossibleAction* RecordActions::possible(const QString& action) const
 {
-    auto* menu = new QMenu(button(id));
-    connect(menu, &QMenu::aboutToShow, this, [this, menu, entries] {
-        menu->clear();
-        if (!m_record)
-            return;
-        for (const QString& action : entries()) {
-            if (!offered().contains(action))
-                continue;
-            // The panel may move to another record while the menu is open.
-            QAction* entry = menu->addAction(textOf(action), this, [this, action, shown = m_record->operationId] {
-                if (m_record && m_record->operationId == shown)
-                    run(action);
-            });
-            entry->setData(action);
-            entry->setEnabled(allows(action));
-        }
-    });
-    button(id)->setMenu(menu);
+    const auto found = std::ranges::find(m_record->actions, action,
+                                         [this](const PossibleAction& one) { return buttonOf(one, *m_record); });
+    return found == m_record->actions.end() ? nullptr : &*found;
 }
 
 QStringList RecordActions::offered() const
 {
     const payments::PaymentRecord& record = *m_record;
-    QStringList ids{u"more"_s, u"copy"_s};
-    if (record.kind != u"transfer")
+    QStringList ids{u"copy"_s};
+    if (record.isPayment() && m_session->facts().role == u"support")
+        ids << u"refer"_s;
+    else if (record.kind != u"transfer")
         ids << u"note"_s;
     if (!record.customer.isEmpty() || record.source == u"wallet" || record.source == u"top_up")
         ids << u"customer"_s;
-    if (record.standing && record.standing->canAsk)
-        ids << u"ask"_s;
-    if (!record.outcomes.isEmpty())
-        ids << u"resolve"_s << record.outcomes;
-    if (record.merchantStatus == u"Authorized")
-        ids << u"capture_payment"_s;
-    if (record.merchantStatus == u"Authorized" || record.merchantStatus == u"AwaitingCustomer")
-        ids << u"cancel_payment"_s;
-    if (record.isPayment() && record.merchantStatus == u"Completed")
-        ids << u"reverse_payment"_s << u"record_dispute"_s;
     if (!record.dispute[u"url"].toString().isEmpty())
         ids << u"provider"_s;
-    if (record.kind == u"dispute" && record.merchantStatus != u"voided")
-        ids << u"update"_s;
+    for (const PossibleAction& action : record.actions)
+        ids << buttonOf(action, record);
+    if (std::ranges::any_of(record.actions, &PossibleAction::isOutcome))
+        ids << u"resolve"_s;
     return ids;
+}
+
+// The actions that the record waits for. Without evidence, no outcome is put before the other.
+QStringList RecordActions::nextSteps() const
+{
+    const QStringList ids = offered();
+    if (ids.contains(u"refer"_s))
+        return {u"refer"_s};
+    QStringList steps;
+    for (const PossibleAction& action : m_record->actions)
+        if (action.isNextStep)
+            steps << action.action;
+    if (const PossibleAction* inquiry = possible(u"ask"_s); inquiry && inquiry->obstacle.isEmpty())
+        steps << u"ask"_s;
+    steps << u"resolve"_s << u"refund_charge"_s << u"dismiss"_s << u"answer"_s << u"capture_payment"_s;
+    if (m_record->merchantStatus == u"open")
+        steps << u"update"_s;
+    steps.removeIf([&ids](const QString& id) { return !ids.contains(id); });
+    return steps;
 }
 
 QString RecordActions::obstacleTo(const QString& action) const
 {
-    const payments::PaymentRecord& record = *m_record;
     if (onlyReads(action))
         return {};
-    if (QString role = whyNot(m_session->facts().role, u"operations"_s); !role.isEmpty())
+    if (QString role = whyNot(m_session->facts().role, u"operations"_s); !role.isEmpty() && action != u"refer")
         return role;
     if (!m_session->state().reads())
         return tr("Not connected. Requests are unavailable.");
-    if (action == u"ask" || action == u"note")
-        return {};
-    if (record.request)
-        return record.isPayment() ? tr("A request for this payment is already open.")
-                                  : tr("A request is already pending approval.");
-    if (action == u"reverse_payment" && record.cost.refundableMinor <= 0)
-        return record.cost.refundedMinor >= record.cost.chargedMinor && record.cost.refundedMinor > 0
-                   ? tr("The payment is fully refunded.")
-                   : tr("Nothing is left to refund.");
-    if (record.merchantStatus == u"AwaitingCustomer" && record.stages && !record.stages->isPageCancelable)
-        return tr("This provider's page can be canceled only after a failed attempt. It expires by itself.");
-    return {};
+    if (action != u"resolve")
+        return possible(action) ? actionObstacleText(possible(action)->obstacle) : QString();
+    QString obstacle;
+    for (const PossibleAction& one : m_record->actions) {
+        if (one.isOutcome() && one.obstacle.isEmpty())
+            return {};
+        if (one.isOutcome())
+            obstacle = one.obstacle;
+    }
+    return actionObstacleText(obstacle);
 }
 
 bool RecordActions::allows(const QString& action) const
@@ -116,18 +128,24 @@ bool RecordActions::allows(const QString& action) const
 
 QString RecordActions::textOf(const QString& action) const
 {
-    static const QHash<QString, const char*> texts{{u"ask"_s, QT_TR_NOOP("Inquire now")},
+    static const QHash<QString, const char*> texts{{u"force_match"_s, QT_TR_NOOP("Request match…")},
+                                                   {u"ask"_s, QT_TR_NOOP("Inquire now")},
                                                    {u"resolve"_s, QT_TR_NOOP("Resolve")},
+                                                   {u"refund_charge"_s, QT_TR_NOOP("Refund the extra charge…")},
                                                    {u"capture_payment"_s, QT_TR_NOOP("Capture…")},
                                                    {u"cancel_payment"_s, QT_TR_NOOP("Cancel payment…")},
                                                    {u"reverse_payment"_s, QT_TR_NOOP("Request refund…")},
+                                                   {u"answer"_s, QT_TR_NOOP("Answer support…")},
+                                                   {u"dismiss"_s, QT_TR_NOOP("Dismiss…")},
                                                    {u"provider"_s, QT_TR_NOOP("Open at provider")},
                                                    {u"update"_s, QT_TR_NOOP("Update…")},
+                                                   {u"refer"_s, QT_TR_NOOP("Send to operations…")},
                                                    {u"customer"_s, QT_TR_NOOP("Open customer")},
-                                                   {u"more"_s, QT_TR_NOOP("More")},
                                                    {u"note"_s, QT_TR_NOOP("Add note…")},
                                                    {u"record_dispute"_s, QT_TR_NOOP("Record dispute…")},
                                                    {u"copy"_s, QT_TR_NOOP("Copy summary")}};
+    if (const PossibleAction* one = possible(action); one && one->isNextStep && action == u"reverse_payment")
+        return tr("Refund again…");
     return texts.contains(action) ? tr(texts.value(action)) : actions::outcomeText(action, m_record->openKind);
 }
 
@@ -135,72 +153,99 @@ void RecordActions::showRecord()
 {
     if (!m_record)
         return;
-    QString reason;
     const QStringList ids = offered();
     for (const QString& id : buttonIds()) {
         button(id)->setText(textOf(id));
         setOffered(id, ids.contains(id));
-        setAllowed(id, allows(id));
-        if (reason.isEmpty() && ids.contains(id))
-            reason = obstacleTo(id);
+        setObstacle(id, obstacleTo(id));
     }
     button(u"provider"_s)->setToolTip(plainToolTip(m_record->dispute[u"url"].toString()));
-    setReason(reason);
+    const QStringList steps = nextSteps();
+    QStringList shown = steps + u"cancel_payment provider update reverse_payment customer"_s.split(u' ');
+    const bool isSupport = ids.contains(u"refer"_s);
+    shown.removeIf([&](const QString& id) {
+        return !ids.contains(id) || (isSupport && !onlyReads(id) && id != u"refer")
+               || (id == u"resolve" && outcomeIds().contains(steps.value(0)));
+    });
+    shown.removeDuplicates();
+    fold(shown.mid(0, 2), !steps.isEmpty());
 }
 
 void RecordActions::run(const QString& action)
 {
-    if (!allows(action) || action == u"resolve" || action == u"more")
+    if (!allows(action) || action == u"resolve")
         return;
-    const Operation subject = static_cast<const Operation&>(*m_record);
     if (action == u"copy")
         return Q_EMIT copyWanted();
     if (action == u"customer")
-        return Q_EMIT recordWanted(u"customers"_s, u"payment/"_s + subject.operationId);
+        return Q_EMIT recordWanted(u"customers"_s, u"payment/"_s + m_record->operationId);
     if (action == u"provider")
         return openProvider();
     if (action == u"ask")
-        return submit(recovery::Work::AskNow, subject, {});
-    if (action != u"note")
-        return request(action);
-    auto* dialog = new recovery::NoteDialog(this, operationTitle(subject.kind, subject.invoice));
-    connect(dialog, &recovery::NoteDialog::noteGiven, this,
-            [this, subject](const QString& note) { submit(recovery::Work::Note, subject, note); });
+        return submit(recovery::workAct(recovery::Work::AskNow, {m_record->operationId},
+                                        operationTitle(m_record->kind, m_record->invoice), {}),
+                      tr("Status inquiry queued."));
+    if (action == u"note" || action == u"refer" || action == u"answer" || action == u"dismiss")
+        return askNote(action);
+    request(PossibleAction(*possible(action)));
+}
+
+void RecordActions::askNote(const QString& action)
+{
+    const QString title = operationTitle(m_record->kind, m_record->invoice);
+    const QString id = possible(action) ? possible(action)->objectId : m_record->operationId;
+    auto* dialog = new recovery::NoteDialog(this, title);
+    if (action == u"refer") {
+        dialog->setHeading(tr("Send to operations"), title);
+        dialog->actButton()->setText(tr("Send"));
+    } else if (action == u"answer") {
+        dialog->setHeading(tr("Answer support"), tr("Support can read this note. The payment leaves the inbox."));
+        dialog->actButton()->setText(tr("Answer"));
+    } else if (action == u"dismiss") {
+        dialog->setHeading(tr("Dismiss the failed refund"), tr("Say why the refund is not repeated. No money moves."));
+        dialog->actButton()->setText(tr("Dismiss"));
+    }
+    connect(dialog, &recovery::NoteDialog::noteGiven, this, [this, action, id, title](const QString& note) {
+        if (action == u"refer")
+            return submit(recovery::referAct(id, title, note), tr("The payment is in operations' inbox."));
+        const auto work = action == u"note" ? recovery::Work::Note : recovery::Work::Dismiss;
+        submit(recovery::workAct(work, {id}, title, note), tr("Note added."));
+    });
     dialog->open();
 }
 
-void RecordActions::request(const QString& kind)
+void RecordActions::request(const PossibleAction& action)
 {
     const payments::PaymentRecord& record = *m_record;
-    const bool isUpdate = kind == u"update";
-    actions::RequestSubject subject{isUpdate ? record.paymentId : record.operationId,
-                                    record.invoice,
-                                    record.merchant,
-                                    record.provider,
-                                    record.amount(),
-                                    record.cost.refundableMinor,
-                                    record.accountId,
-                                    record.toAccountId};
+    const auto done = [this](const QString&) { Q_EMIT requested(); };
+    if (action.action == u"force_match")
+        return reconciliation::requestMatchOf(
+            m_session, action.objectId, record.provider, Amount{action.amountMinor, record.exponent, record.currency},
+            action.beside, tr("invoice %1").arg(record.invoice), parentWidget(), done);
+    if (action.action == u"refund_charge")
+        return reconciliation::requestOfCase(m_session, action.action, action.objectId, parentWidget(), done);
+    actions::RequestSubject subject{action.objectId,  record.invoice,    record.merchant,
+                                    record.provider,  record.amount(),   record.cost.refundableMinor,
+                                    record.accountId, record.toAccountId};
     if (record.isPayment())
         subject.amount.minor = record.cost.chargedMinor;
-    if (isUpdate || kind == u"record_dispute")
-        subject = actions::disputeSubject(subject, isUpdate ? record.operationId : QString());
-    auto* dialog = new actions::RequestDialog(m_session, isUpdate ? u"record_dispute"_s : kind, subject,
-                                              parentWidget());
-    connect(dialog, &actions::RequestDialog::requested, this, &RecordActions::requested);
+    if (action.action == u"record_dispute")
+        subject = actions::disputeSubject(subject, record.kind == u"dispute" ? record.operationId : QString());
+    auto* dialog = new actions::RequestDialog(m_session, action.action, subject, parentWidget());
+    if (action.amountMinor > 0)
+        dialog->amountField()->setText(typedAmount(action.amountMinor, record.exponent, formatter().language()));
+    connect(dialog, &actions::RequestDialog::requested, this, done);
     dialog->open();
 }
 
-void RecordActions::submit(recovery::Work work, const Operation& subject, const QString& note)
+void RecordActions::submit(const ui::Act& act, const QString& confirmation)
 {
-    const auto act = recovery::workAct(work, {subject.operationId}, operationTitle(subject.kind, subject.invoice),
-                                       note);
-    m_session->acts().submit(act, this, [this, work](const ActState& state) {
+    m_session->acts().submit(act, this, [this, confirmation](const ActState& state) {
         if (!state.isOver() || state.maySendAgain())
             return;
         ActMessage message = messageOf(state);
         if (state.answer.value(u"outcome") == u"done"_s)
-            message.sentence = work == recovery::Work::Note ? tr("Note added.") : tr("Status inquiry queued.");
+            message.sentence = confirmation;
         Q_EMIT finished(message);
     });
 }

@@ -1,5 +1,5 @@
-// The actions at the foot of a record. The database says which outcomes fit it; an action that the role may not take
-// stays visible, with the reason.
+// The action row of a record. The database says which actions are possible and why others are not; the next step is
+// the primary button.
 #pragma once
 
 #include "ui/records/assignments/work_store.h"
@@ -21,17 +21,19 @@ public:
 
 Q_SIGNALS:
     void requested();
-    void finished(const tekil::ui::ActMessage& message); // a note or a status inquiry
+    void finished(const tekil::ui::ActMessage& message); // an action that needs no approval
     void copyWanted();
     void recordWanted(const QString& pageId, const QString& recordId);
 
 private:
+    const PossibleAction* possible(const QString& action) const;
     QStringList offered() const;
+    QStringList nextSteps() const;
     QString obstacleTo(const QString& action) const;
     QString textOf(const QString& action) const;
-    void addMenu(const QString& id, const std::function<QStringList()>& entries);
-    void request(const QString& kind);
-    void submit(recovery::Work work, const Operation& subject, const QString& note);
+    void request(const PossibleAction& action);
+    void askNote(const QString& action);
+    void submit(const ui::Act& act, const QString& confirmation);
     void openProvider();
 
     Session* m_session;

@@ -77,6 +77,17 @@ StateWay wayOf(const PaymentRecord& record)
     return way;
 }
 
+QString followUpText(const PaymentRecord& record)
+{
+    QStringList sentences;
+    if (const std::int64_t failed = record.cost.failedRefundMinor; failed > 0)
+        sentences << RecordSummary::tr("A refund of %1 failed, so the customer has not received it.")
+                         .arg(amountText({failed, record.exponent, record.currency}));
+    if (std::ranges::any_of(record.actions, &PossibleAction::answersReferral))
+        sentences << RecordSummary::tr("Support has sent this payment to operations.");
+    return sentences.join(u' ');
+}
+
 } // namespace
 
 RecordSummary::RecordSummary(bool startsWithMessage)
@@ -95,8 +106,8 @@ RecordSummary::RecordSummary(bool startsWithMessage)
     row->setSpacing(px(12));
     row->addWidget(m_reservation, 0, Qt::AlignTop);
     row->addWidget(m_entries, 1, Qt::AlignTop);
-    m_state = stacked({m_evidence, m_advice, m_diagram, new Rule});
-    m_side = stacked({m_facts, m_linksTitle, m_links, m_metadata, m_notes, new Rule});
+    m_state = stacked({m_evidence, m_advice, m_notes, m_diagram, new Rule});
+    m_side = stacked({m_facts, m_linksTitle, m_links, m_metadata, new Rule});
     m_money = stacked({money, m_laterEntries});
     m_grid->setContentsMargins(px(16), px(8), px(16), px(12));
     m_grid->setVerticalSpacing(0);
@@ -148,6 +159,7 @@ void RecordSummary::setRecord(const PaymentRecord& record, std::int64_t nowUs)
                       : record.revision.isEmpty() ? transfers::movementAdvice(record)
                                                   : revisionText(record.revision));
     m_advice->setText(QStringLiteral("%1 %2").arg(m_advice->text(), refusalText(record)).trimmed());
+    m_advice->setText((followUpText(record) + u' ' + m_advice->text()).trimmed());
     m_evidence->setEvidence(openEvidence(record));
     m_advice->setHidden(m_advice->text().isEmpty());
     m_diagram->setHidden(isDispute);

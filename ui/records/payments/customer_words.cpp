@@ -62,6 +62,8 @@ constexpr const char* kTwiceRefunded = QT_TRANSLATE_NOOP(
 constexpr const char* kTwiceReported = QT_TRANSLATE_NOOP("CustomerWords",
                                                          "The bank also reported an extra charge of %1.");
 constexpr const char* kRefunding = QT_TRANSLATE_NOOP("CustomerWords", "A refund of %1 is being processed.");
+constexpr const char* kRefundFailed = QT_TRANSLATE_NOOP(
+    "CustomerWords", "A refund of %1 did not go through. We are looking into it, and will let you know the result.");
 
 // The window's own translator speaks one language only.
 const QTranslator& turkish()
@@ -139,6 +141,8 @@ QStringList outcomeSentences(const PaymentRecord& record, const Formatter& words
                                                     record.exponent, record.currency));
     if (text == kBackPart && cost.refundHeldMinor > 0)
         sentences << with(kRefunding, cost.refundHeldMinor);
+    if (cost.failedRefundMinor > 0)
+        sentences << with(kRefundFailed, cost.failedRefundMinor);
     if (cost.adjustedMinor == 0 && cost.chargedMinor > record.amountMinor)
         sentences.insert(1, with(kSurcharge, cost.chargedMinor - record.amountMinor));
     else if (cost.chargedMinor != record.amountMinor)

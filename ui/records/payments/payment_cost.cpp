@@ -50,7 +50,8 @@ PaymentCost costOf(const QJsonObject& summary)
             .isDisputed = summary.value(u"is_disputed").toBool(),
             .disputedMinor = number(u"disputed_minor"),
             .evidenceDueUs = number(u"evidence_due_us"),
-            .shownStatus = summary.value(u"shown_status").toString()};
+            .shownStatus = summary.value(u"shown_status").toString(),
+            .failedRefundMinor = number(u"failed_refund_minor")};
 }
 
 QVector<ExtraCharge> extraChargesOf(const Rows& rows)

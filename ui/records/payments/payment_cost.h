@@ -15,6 +15,7 @@ struct PaymentCost {
     bool isDisputed = false;
     std::int64_t disputedMinor = 0, evidenceDueUs = 0; // of open disputes; the amount is part of chargedBackMinor
     QString shownStatus = {};
+    std::int64_t failedRefundMinor = 0; // neither repeated nor dismissed
 
     bool hasUnrefundedExtra() const { return extraCharges > 0 && (extraMinor == 0 || extraRefundedMinor < extraMinor); }
     friend bool operator==(const PaymentCost&, const PaymentCost&) = default;

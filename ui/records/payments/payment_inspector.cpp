@@ -102,7 +102,7 @@ void PaymentInspector::connectParts()
     });
     connect(m_openCase, &Button::clicked, this, [this] {
         if (m_record && !m_record->cases.isEmpty())
-            Q_EMIT recordWanted(u"reconciliation"_s, u"case/%1"_s.arg(leadingCase(*m_record)));
+            Q_EMIT recordWanted(u"inbox"_s, u"case/%1"_s.arg(leadingCase(*m_record)));
     });
     connect(m_copyMessage, &Button::clicked, this, [this] {
         if (m_record)
@@ -212,6 +212,7 @@ void PaymentInspector::open(const QString& operationId)
         return;
     m_wanted = id;
     m_result->hide();
+    m_acts->closeMenus();
     scrollToTop(this);
     m_record.reset(); // what is still in sight for a moment is another record: no act and no copy is of it
     refresh();

@@ -63,7 +63,7 @@ PaymentRecord headOf(const Row& row)
     head.outcomeSource = json[u"outcome_source"].toString();
     head.nextAction = json[u"next_action"].toString();
     head.openKind = json[u"open_kind"].toString();
-    head.outcomes = json[u"outcomes"].toVariant().toStringList();
+    head.actions = possibleActionsOf(json[u"actions"].toArray());
     head.evidence = json[u"evidence"].toArray();
     head.explanation = json[u"explanation"].toObject();
     head.revision = json[u"revision"].toObject();

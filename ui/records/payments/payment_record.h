@@ -5,6 +5,7 @@
 #include "ui/records/actions/action_record.h"
 #include "ui/records/metadata/metadata_pair.h"
 #include "ui/records/operation/operation.h"
+#include "ui/records/operation/possible_actions.h"
 #include "ui/records/payments/desk_standing.h"
 #include "ui/records/payments/payment_cost.h"
 
@@ -105,7 +106,7 @@ struct PaymentRecord : Operation {
     QString type, customer, declineCode; // of a payment
     QString outcomeSource, nextAction;   // the codes of console.record_of
     QString openKind;                    // of the operation that has no outcome
-    QStringList outcomes;                // the actions that can resolve it
+    QVector<PossibleAction> actions;
     QJsonArray evidence;
     QJsonObject explanation; // the provider's; see console.record_of
     std::optional<Operation> invoicePayment; // the payment that holds the invoice of a failed one

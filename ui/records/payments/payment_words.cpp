@@ -3,11 +3,13 @@
 
 #include "ui/records/actions/action_words.h"
 #include "ui/records/cases/case_kinds.h"
+#include "ui/records/days/account_names.h"
 #include "ui/records/operation/dispute_text.h"
 #include "ui/records/operation/revision_text.h"
 #include "ui/records/payments/explanation_facts.h"
 #include "ui/records/payments/stage_words.h"
 #include "ui/records/transfers/movement_text.h"
+#include "ui/toolkit/texts/decline_codes.h"
 #include "ui/toolkit/widgets/text/amount_reading.h"
 #include "ui/toolkit/widgets/text/format.h"
 
@@ -106,21 +108,6 @@ QString httpSentence(const QString& code)
 QString moneyOf(const PaymentRecord& record)
 {
     return formatter().money(record.amountMinor, record.exponent, record.currency);
-}
-
-QString nextActionText(const QString& code)
-{
-    static const QHash<QString, const char*> texts{
-        {u"approval"_s, QT_TRANSLATE_NOOP("PaymentWords", "Wait for the approval")},
-        {u"inquiry"_s, QT_TRANSLATE_NOOP("PaymentWords", "Wait for the status inquiry")},
-        {u"contact_provider"_s, QT_TRANSLATE_NOOP("PaymentWords", "Contact the provider")},
-        {u"transit"_s, QT_TRANSLATE_NOOP("PaymentWords", "Wait for the provider")},
-        {u"provider"_s, QT_TRANSLATE_NOOP("PaymentWords", "Wait for the provider")},
-        {u"customer"_s, QT_TRANSLATE_NOOP("PaymentWords", "Wait for the customer")},
-        {u"capture"_s, QT_TRANSLATE_NOOP("PaymentWords", "Capture or cancel the hold")},
-        {u"refund_extra"_s, QT_TRANSLATE_NOOP("PaymentWords", "Refund the extra charge")},
-        {u"submit_evidence"_s, QT_TRANSLATE_NOOP("PaymentWords", "Respond at the provider")}};
-    return texts.contains(code) ? Words::tr(texts.value(code)) : QString();
 }
 
 } // namespace
@@ -236,14 +223,15 @@ QString whyFailed(const PaymentRecord& record)
             .arg(record.provider);
     if (record.failureCode == u"not_charged" && record.outcomeSource == u"operator")
         return Words::tr("Manually marked as not charged");
-    return failureSentence(record.failureCode);
+    const QString meaning = declineText(record.declineCode);
+    return meaning.isEmpty() ? failureSentence(record.failureCode) : meaning;
 }
 
 QVector<EntryLine> entryLines(const QVector<LedgerLine>& entries, bool withKind)
 {
     QVector<EntryLine> lines;
     for (const LedgerLine& line : entries) {
-        const QString owner = line.owner.isEmpty() ? u"–"_s : line.owner;
+        const QString owner = line.owner.isEmpty() ? u"–"_s : collectionName(line.owner);
         lines << EntryLine{QString::number(line.accountId),
                            withKind ? actions::entryKindWord(line.kind) + u" · "_s + owner : owner,
                            {line.amountMinor, line.exponent, line.currency}};
@@ -328,7 +316,7 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
     };
     if (record.isUnknown())
         facts << Fact{Words::tr("Cause"), whyUnknown(record), true};
-    add(Words::tr("Next step"), nextActionText(record.nextAction));
+    add(Words::tr("Next step"), nextStepText(record.nextAction));
     facts += standingFactsOf(record, nowUs);
     if (record.isUnknown())
         add(Words::tr("Funds"), record.isByToken() ? Words::tr("not credited until the outcome is known")

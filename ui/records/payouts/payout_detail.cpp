@@ -1,6 +1,7 @@
 // A match that the engine has made can be taken back here; what is late or wrong has a case, and is ended there.
 #include "ui/records/payouts/payout_detail.h"
 
+#include "ui/records/cases/case_requests.h"
 #include "ui/records/cases/case_words.h"
 #include "ui/toolkit/widgets/panels/facts_list.h"
 #include "ui/toolkit/widgets/text/format.h"
@@ -13,13 +14,15 @@ PayoutDetail::PayoutDetail(Session* session)
     : RecordInspector(session), m_sentence(new Label({}, Face::Body)),
       m_cameTitle(new Label({}, Face::Body, QFont::Bold)), m_came(new Label({}, Face::Second)), m_facts(new FactsList)
 {
-    arrange(stacked({m_sentence, m_facts, m_cameTitle, m_came}), {u"undo"_s, u"case"_s, u"file"_s});
+    arrange(stacked({m_sentence, m_notes, m_facts, m_cameTitle, m_came}),
+            {u"suggestion"_s, u"import"_s, u"undo"_s, u"case"_s, u"file"_s});
     connect(session, &Session::stateChanged, this, &PayoutDetail::showActs);
     retranslate();
 }
 
 void PayoutDetail::received(const Answer& got)
 {
+    m_notes->read(u"payout"_s, recordId());
     std::optional<PayoutRecord> read = payoutOf(got);
     if (!read) {
         m_record.reset();
@@ -39,7 +42,9 @@ void PayoutDetail::showRecord()
                      payout.reference.isEmpty() ? payout.merchantNo : payout.reference, payout.amount});
     showPending(payout.isAsked ? tr("A request to unmatch is pending approval.") : QString(),
                 tr("Find it on the Approvals page."));
-    m_sentence->setText(payoutSentence(payout));
+    m_sentence->setText(payout.suggestionId == 0
+                            ? payoutSentence(payout)
+                            : tr("A bank deposit probably is this payout: %1.").arg(payout.suggestedDeposit));
     const auto money = [&payout](const std::optional<std::int64_t>& minor) {
         return minor ? formatter().money(*minor, payout.amount.exponent, payout.amount.currency) : u"–"_s;
     };
@@ -68,9 +73,14 @@ void PayoutDetail::showActs()
     const QString blocked = obstacle(m_record->isAsked);
     const bool hasCome = !m_record->arrivalId.isEmpty();
     acts()->setOffered(u"undo"_s, hasCome);
-    acts()->setAllowed(u"undo"_s, blocked.isEmpty());
+    acts()->setObstacle(u"undo"_s, blocked);
     acts()->setOffered(u"case"_s, m_record->caseId != 0);
-    acts()->setReason(hasCome ? blocked : QString());
+    acts()->setOffered(u"suggestion"_s, m_record->suggestionId != 0);
+    const bool isLate = m_record->state == u"late" && m_record->suggestionId == 0 && m_record->caseId == 0;
+    acts()->setOffered(u"import"_s, isLate);
+    acts()->setObstacle(u"import"_s, obstacle(false));
+    acts()->fold({u"suggestion"_s, u"case"_s, u"import"_s, u"undo"_s, u"file"_s},
+                 m_record->suggestionId != 0 || m_record->caseId != 0 || isLate);
 }
 
 void PayoutDetail::act(const QString& id)
@@ -78,9 +88,13 @@ void PayoutDetail::act(const QString& id)
     if (!m_record)
         return;
     if (id == u"undo"_s)
-        Q_EMIT takingBackWanted();
+        requestTakingBack(session(), *m_record, this, [this](const QString&) { refresh(); });
+    else if (id == u"import"_s)
+        Q_EMIT listWanted(u"reconciliation"_s, u"import"_s);
+    else if (id == u"suggestion"_s)
+        Q_EMIT recordWanted(u"inbox"_s, u"suggestion/%1"_s.arg(m_record->suggestionId));
     else if (id == u"case"_s)
-        Q_EMIT recordWanted(u"reconciliation"_s, u"case/%1"_s.arg(m_record->caseId));
+        Q_EMIT recordWanted(u"inbox"_s, u"case/%1"_s.arg(m_record->caseId));
     else
         Q_EMIT recordWanted(u"reconciliation"_s, u"file/%1"_s.arg(m_record->fileId));
 }
@@ -88,6 +102,8 @@ void PayoutDetail::act(const QString& id)
 void PayoutDetail::retranslate()
 {
     m_cameTitle->setText(tr("Bank deposits"));
+    acts()->button(u"suggestion"_s)->setText(tr("Compare with the deposit"));
+    acts()->button(u"import"_s)->setText(tr("Import a statement…"));
     acts()->button(u"undo"_s)->setText(tr("Unmatch…"));
     acts()->button(u"case"_s)->setText(tr("Open case"));
     acts()->button(u"file"_s)->setText(tr("Open file"));

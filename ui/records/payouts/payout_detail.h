@@ -1,6 +1,7 @@
 // One payout in the inspector: what the provider says, what has come for it, and what can be done.
 #pragma once
 
+#include "ui/records/assignments/item_notes.h"
 #include "ui/records/payouts/payout_record.h"
 #include "ui/toolkit/lists/record_inspector.h"
 
@@ -17,9 +18,6 @@ public:
 
     const std::optional<PayoutRecord>& record() const { return m_record; }
 
-Q_SIGNALS:
-    void takingBackWanted();
-
 private:
     QVector<Query> queries() const override { return payoutQueries(recordId()); }
     void received(const Answer& got) override;
@@ -31,6 +29,7 @@ private:
     std::optional<PayoutRecord> m_record;
     Label *m_sentence, *m_cameTitle, *m_came;
     FactsList* m_facts;
+    recovery::ItemNotes* m_notes = new recovery::ItemNotes(session());
 };
 
 } // namespace tekil::ui::reconciliation

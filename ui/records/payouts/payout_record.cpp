@@ -58,6 +58,13 @@ std::optional<PayoutRecord> payoutOf(const Answer& got)
     payout.arrivalId = row.text(15);
     payout.caseId = row.int64Or(16, 0);
     payout.isAsked = row.boolean(17);
+    payout.suggestionId = row.int64Or(18, 0);
+    if (payout.suggestionId != 0) {
+        QStringList parts{formatter().money(row.int64(19), payout.amount.exponent, payout.amount.currency),
+                          dayWord(row.text(20)), row.text(21)};
+        parts.removeAll(QString());
+        payout.suggestedDeposit = parts.join(u", "_s);
+    }
     for (const Row& came : got.rows.at(1)) {
         PayoutDeposit deposit;
         deposit.rule = came.text(1);

@@ -26,6 +26,8 @@ struct PayoutRecord {
     std::int64_t fileId = 0;
     QString arrivalId;        // the latest; empty: nothing has come
     std::int64_t caseId = 0;  // that is open for it; 0: none
+    std::int64_t suggestionId = 0; // of a deposit that may be this payout; 0: none
+    QString suggestedDeposit; // its amount and day
     bool isAsked = false;     // a request to take the latest arrival back waits
     QVector<PayoutDeposit> deposits;
     friend bool operator==(const PayoutRecord&, const PayoutRecord&) = default;

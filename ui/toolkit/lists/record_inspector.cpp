@@ -19,6 +19,8 @@ void RecordInspector::open(const QString& id)
 {
     if (id != m_id)
         scrollToTop(this);
+    if (id != m_id && acts())
+        acts()->closeMenus();
     m_id = id;
     refresh();
 }

@@ -18,21 +18,21 @@ struct EntrySpec {
     Icon icon = Icon::None;
 };
 
-constexpr std::array kEntries{
-    EntrySpec{0, u"overview", u"support operations finance auditor admin"},
-    EntrySpec{1, u"inbox handover", u"operations finance", QT_TRANSLATE_NOOP("RailEntries", "Inbox"), Icon::Import},
-    EntrySpec{1, u"unknown", u"operations finance"},
-    EntrySpec{1, u"approvals", u"operations finance admin"},
-    EntrySpec{2, u"payments refunds transfers withdrawals disputes", u"support operations finance auditor",
-              QT_TRANSLATE_NOOP("RailEntries", "Transactions"), Icon::Payments},
-    EntrySpec{2, u"customers", u"support operations"},
-    EntrySpec{2, u"accounts", u"support operations finance auditor"},
-    EntrySpec{3, u"reconciliation days reports insights", u"operations finance auditor",
-              QT_TRANSLATE_NOOP("RailEntries", "Books"), Icon::Reconciliation},
-    EntrySpec{3, u"metrics engines messages", u"operations admin", QT_TRANSLATE_NOOP("RailEntries", "Metrics"),
-              Icon::Metrics},
-    EntrySpec{4, u"setup", u"admin"},
-    EntrySpec{4, u"audit", u"auditor admin"}};
+constexpr std::array kEntries{EntrySpec{0, u"overview", u"support operations finance auditor admin"},
+                              EntrySpec{1, u"inbox", u"operations finance"},
+                              EntrySpec{1, u"unknown", u"operations finance"},
+                              EntrySpec{1, u"approvals", u"operations finance admin"},
+                              EntrySpec{2, u"payments refunds transfers withdrawals disputes",
+                                        u"support operations finance auditor",
+                                        QT_TRANSLATE_NOOP("RailEntries", "Transactions"), Icon::Payments},
+                              EntrySpec{2, u"customers", u"support operations"},
+                              EntrySpec{2, u"accounts", u"support operations finance auditor"},
+                              EntrySpec{3, u"reconciliation days reports insights", u"operations finance auditor",
+                                        QT_TRANSLATE_NOOP("RailEntries", "Books"), Icon::Reconciliation},
+                              EntrySpec{3, u"metrics engines messages", u"operations admin",
+                                        QT_TRANSLATE_NOOP("RailEntries", "Metrics"), Icon::Metrics},
+                              EntrySpec{4, u"setup", u"admin"},
+                              EntrySpec{4, u"audit", u"auditor admin"}};
 
 RailEntry entryOf(const QVector<DeskPage*>& pages)
 {
@@ -69,7 +69,7 @@ QVector<RailEntry> railEntries(const QVector<DeskPage*>& pages, const QString& r
         entries << entry;
     }
     for (DeskPage* page : std::as_const(rest))
-        if (page->id() != u"record" && page->id() != u"requests")
+        if (page->id() != u"record" && page->id() != u"requests" && page->id() != u"handover")
             entries << entryOf({page});
     std::ranges::stable_partition(entries, [](const RailEntry& entry) { return !entry.item.isUnderMore; });
     return entries;
@@ -89,6 +89,21 @@ QString firstPageOf(const QString& role)
            : role == u"admin"    ? u"setup"_s
            : role == u"auditor"  ? u"audit"_s
                                  : u"overview"_s;
+}
+
+QString pageOfRecord(const QString& pageId, const QString& recordId)
+{
+    const bool isInInbox = recordId.startsWith(u"case/") || recordId.startsWith(u"proposal/");
+    return pageId == u"reconciliation" && isInInbox ? u"inbox"_s : pageId;
+}
+
+std::pair<QString, QString> placeOfList(const QString& pageId, const QString& filter)
+{
+    if (pageId == u"messages" && filter.startsWith(u"tab:parked"))
+        return {u"inbox"_s, QString(u"kind:message "_s + filter.section(u' ', 1)).trimmed()};
+    if (pageId == u"reconciliation" && (filter == u"critical" || filter == u"warning"))
+        return {u"inbox"_s, u"kind:case severity:"_s + filter};
+    return {pageId, filter};
 }
 
 } // namespace tekil::ui

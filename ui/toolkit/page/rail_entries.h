@@ -11,9 +11,13 @@ struct RailEntry {
     QVector<DeskPage*> pages; // several are tabs
 };
 
-// The role's own entries, then those under "More". The pages "record" and "requests" have none.
+// The role's own entries, then those under "More". The pages "record", "requests" and "handover" have none.
 QVector<RailEntry> railEntries(const QVector<DeskPage*>& pages, const QString& role);
 bool sharesRailEntry(const QString& pageId);
 QString firstPageOf(const QString& role);
+
+// Cases, suggestions and parked messages are in the inbox, whichever page a link or an alarm names.
+QString pageOfRecord(const QString& pageId, const QString& recordId);
+std::pair<QString, QString> placeOfList(const QString& pageId, const QString& filter); // the page and its filter
 
 } // namespace tekil::ui

@@ -337,7 +337,7 @@ private Q_SLOTS:
             MainWindow* window = signIn(login);
             openPayment(window, payment);
             Button* act = inspector(window)->acts()->button(u"reverse_payment"_s);
-            QVERIFY(act->isVisible() && !act->isEnabled());
+            QVERIFY(inspector(window)->acts()->isOffered(u"reverse_payment"_s) && !act->isEnabled());
             QCOMPARE(act->accessibleDescription(), why);
             choosesRequest(window, id);
             RequestDetail* detail = approvals(window)->detail();

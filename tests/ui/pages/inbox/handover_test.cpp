@@ -60,16 +60,13 @@ class HandoverTest : public ConsoleTest {
     }
 
 private Q_SLOTS:
-    void listsWhatOpenedClosedAndStillWaits()
+    void listsWhatOpenedAndClosedAndCountsWhatWaits()
     {
         seedTwoShifts();
         m_window = m_console->signInAt(u"handover"_s, u"operations1"_s);
-        const QString fresh = u"Pending, Request: Mark as not charged, – | %1Unknown, Payment of invoice 2, –"_s;
-        QTRY_COMPARE_WITH_TIMEOUT(
-            rows(), fresh.arg(u"Unknown, Payment of invoice 1, operations2: bank calls back | "_s), kWait);
+        const QString fresh = u"Pending, Request: Mark as not charged, – | Unknown, Payment of invoice 2, –"_s;
+        QTRY_COMPARE_WITH_TIMEOUT(rows(), fresh, kWait);
         shootScreens(*m_window, u"handover"_s);
-        page()->showFiltered(u"opened"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(rows(), fresh.arg(QString()), kWait);
         page()->showFiltered(u"closed"_s);
         QTRY_COMPARE_WITH_TIMEOUT(rows(), u"Failed, Payment of invoice 3, –"_s, kWait);
         QTRY_VERIFY_WITH_TIMEOUT(

@@ -1,4 +1,5 @@
 // The desk of unknown payments: what waits, for how long, why; and the work on it, one payment or a whole outage.
+#include "tests/support/staged_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
@@ -6,7 +7,7 @@
 #include "tests/support/ui_watchdog.h"
 #include "ui/pages/inbox/approvals/approvals_page.h"
 #include "ui/pages/inbox/approvals/request_detail.h"
-#include "ui/pages/inbox/cause_list.h"
+#include "ui/pages/inbox/unknown/cause_list.h"
 #include "ui/pages/transactions/payments/payments_page.h"
 #include "ui/records/actions/bulk_view.h"
 #include "ui/records/actions/request_dialog.h"
@@ -38,7 +39,7 @@ using namespace Qt::Literals::StringLiterals;
 class UnknownTest : public ConsoleTest {
     Q_OBJECT
 
-    InboxPage* page() const { return WholeConsole::unknown(m_window); }
+    UnknownPage* page() const { return WholeConsole::unknown(m_window); }
     QString subjects() const { return page()->acts()->findChild<Label*>()->text(); }
     void signIn(const QString& login = u"operations1"_s)
     {
@@ -85,6 +86,14 @@ class UnknownTest : public ConsoleTest {
               " 'TRY', clock_timestamp() + interval '1 h', 1, m.created_at, m.created_at + interval '1 day' from made "
               "m");
     }
+    void seedUnknownRefund(const std::string& invoice) const
+    {
+        PaymentSeed& seed = m_console->seed();
+        seed.approve("finance1",
+                     seed.request("operations2", "reverse_payment", seed.payment("Completed", invoice), 400));
+        seed.executeActions();
+        seed.endRefunds("unknown");
+    }
     QStringList invoices() const
     {
         QStringList all;
@@ -122,9 +131,8 @@ class UnknownTest : public ConsoleTest {
         QTRY_VERIFY_WITH_TIMEOUT(dialog->reasonCodeField()->count() > 1 && dialog->evidenceKindField()->count() > 1,
                                  kWait);
         dialog->reasonCodeField()->setCurrentIndex(dialog->reasonCodeField()->findData(u"provider_answer"_s));
-        QTest::keyClicks(dialog->reasonField(), u"bank says no"_s);
         dialog->evidenceKindField()->setCurrentIndex(dialog->evidenceKindField()->findData(u"provider_statement"_s));
-        QTest::keyClicks(dialog->evidenceField(), u"letter 12"_s);
+        QTest::keyClicks(dialog->reasonField(), u"letter 12"_s);
         QTRY_VERIFY_WITH_TIMEOUT(dialog->actButton()->isEnabled(), kWait);
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!dialog || !dialog->isVisible(), kWait);
@@ -271,7 +279,7 @@ private Q_SLOTS:
     void aFilterWhoseDayHasPassedIsToldAndEndsNothing()
     {
         signIn();
-        InboxSource source(m_window->session(), true);
+        InboxSource source(m_window->session());
         QString said;
         connect(&source, &PageSource::pageFailed, this, [&said](const PageFailure& failure) { said = failure.what; });
         source.narrow({{}, {}, {}, u"created:today..2020-03-06"_s});
@@ -319,7 +327,7 @@ private Q_SLOTS:
         const Button* resolve = recordIn(m_window)->acts()->button(u"resolve"_s);
         QVERIFY(resolve->isVisible());
         QVERIFY(!resolve->isEnabled());
-        QCOMPARE(resolve->accessibleDescription(), u"A request for this payment is already open."_s);
+        QCOMPARE(resolve->accessibleDescription(), u"A request is already pending approval."_s);
     }
 
     void aRecordsOwnWindowLeadsToItsRequest()
@@ -485,7 +493,8 @@ private Q_SLOTS:
         QTest::keyClicks(note->noteField(), u"bank says tomorrow"_s);
         QTest::mouseClick(note->actButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select note from tekil.desk_note"), "bank says tomorrow", kWait);
-        chooseFrom(page()->acts()->button(u"more"_s), u"Reassign"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(page()->acts()->button(u"handOver"_s)->isEnabled(), kWait);
+        press(u"handOver"_s);
         auto* over = openDialog<HandOverDialog>();
         QVERIFY(over);
         QTRY_VERIFY_WITH_TIMEOUT(over->personField()->findData(u"operations2"_s) >= 0, kWait);
@@ -531,9 +540,9 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(subjects(), u"4 with the same cause"_s, kWait);
         chooseFrom(page()->acts()->button(u"resolve"_s), u"The provider did not"_s);
         const QPointer<actions::RequestDialog> dialog = openDialog<actions::RequestDialog>();
-        QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Request to mark 3 payments as not charged"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Request to mark 3 payments as not executed"_s, kWait);
         dialog->bulkView()->includeButton()->click(); // the one that the provider reported as pending
-        QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Request to mark 4 payments as not charged"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Request to mark 4 payments as not executed"_s, kWait);
         shootScreens(*dialog, u"bulk-request"_s);
         fillInAndSend(dialog);
         QTRY_VERIFY_WITH_TIMEOUT(page()->model()->isPending(0) && page()->model()->isPending(3), kWait);
@@ -593,8 +602,9 @@ private Q_SLOTS:
         seedAnOutage();
         signIn(u"support1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 6, kWait);
-        Q_EMIT page()->inspectorWanted(false);
         page()->table()->select(page()->model()->recordId(0));
+        QTRY_VERIFY_WITH_TIMEOUT(!page()->acts()->button(u"resolve"_s)->isVisible(), kWait); // the panel has it
+        Q_EMIT page()->inspectorWanted(false);
         QTRY_VERIFY_WITH_TIMEOUT(page()->acts()->button(u"resolve"_s)->isVisible(), kWait);
         for (const QString& act : {u"ask"_s, u"note"_s, u"take"_s, u"resolve"_s, u"more"_s}) {
             QVERIFY(page()->acts()->button(act)->isVisible());
@@ -605,6 +615,71 @@ private Q_SLOTS:
         QTest::keyClick(page()->table()->mainView(), Qt::Key_T);
         settle();
         QCOMPARE(takes(), std::string());
+    }
+
+    void anUnknownRefundCanBeInquiredAbout()
+    {
+        seedUnknownRefund("R");
+        m_console->sql(
+            "update tekil.idempotency_record set locked_until = now() + interval '1 h' where kind = 'refund'");
+        m_window = m_console->signInAt(u"unknown"_s, u"operations1"_s);
+        QTRY_COMPARE(page()->model()->rowCount(), 1);
+        page()->table()->select(page()->model()->recordId(0));
+        QTest::keyClick(page()->table()->mainView(), Qt::Key_P);
+        QTRY_COMPARE(m_console->sql("select locked_until <= now() from tekil.idempotency_record where kind = 'refund'"),
+                     "t");
+    }
+
+    void anOutageOfSeveralKindsIsResolvedInFourClicks()
+    {
+        m_console->seed().payment("Unknown", "1");
+        seedUnknownRefund("2");
+        StagedSeed(m_console->database()).unknownHold("3");
+        m_console->sql("update tekil.payment set unknown_reason = 'no_answer' where stage = 'Unknown'");
+        m_console->seed().letSendsPass();
+        signIn();
+        QTRY_COMPARE(page()->summary().causes.size(), 1);
+        QTest::mouseClick(page()->causes()->rowOf(page()->summary().causes.front().key()), Qt::LeftButton);
+        settle();
+        chooseFrom(page()->acts()->button(u"resolve"_s), u"The provider executed"_s); // two clicks
+        submitForm(openDialog<actions::RequestDialog>());
+        QTRY_COMPARE(m_console->sql("select count(*) from tekil.action_item"), "3");
+    }
+
+    void anOutageLeavesRoomForTenRowsAndClosesAnUnrelatedRecord()
+    {
+        m_console->seedDay();
+        signIn();
+        m_window->resize(1366, 768);
+        for (const Language language : {Language::Turkish, Language::English}) {
+            setLanguage(language);
+            QTRY_COMPARE(page()->model()->rowCount(), 5);
+            page()->open(page()->model()->recordId(0));
+            settle();
+            QVERIFY(page()->inspector()->isVisible());
+            const RecordView* view = page()->table()->mainView();
+            QTRY_VERIFY(view->viewport()->height() >= 10 * view->rowHeight(0));
+            QTRY_COMPARE(page()->acts()->button(u"handOver"_s)->y(), page()->acts()->button(u"take"_s)->y());
+        }
+        QTest::mouseClick(page()->causes()->rowOf(page()->summary().causes.front().key()), Qt::LeftButton);
+        QVERIFY(!page()->inspector()->isVisible());
+    }
+
+    void theEvidenceColumnSaysWhatTheFilesShow()
+    {
+        const std::string listed = unknown("listed", 1'000, "1 h");
+        unknown("suggested", 2'000, "2 h");
+        unknown("uncovered", 3'000, "3 h");
+        const std::string absent = unknown("absent", 4'000, "4 h");
+        m_console->settlement().file("day.csv", {{"sale", "", "BNK-2", 2'000}});
+        const std::string held = m_console->settlement().file("held.csv", {{"sale", listed, "BNK-1", 1'000}}, true);
+        m_console->sql("insert into tekil.settlement_consequence (file_id, payment_id, state, next_at) values (" + held
+                       + ", '" + absent + "', 'held', now())");
+        signIn();
+        QStringList cells;
+        for (int row = 0; row < page()->model()->rowCount(); ++row)
+            cells << page()->model()->raw(row, page()->model()->columnOf(u"evidence"_s)).toString();
+        QCOMPARE(cells.join(u'|'), u"Not in the file|No file yet|Suggested match|In a file"_s);
     }
 
     void nothingUnknownSaysSo()

@@ -129,8 +129,7 @@ private Q_SLOTS:
         m_window = m_console->signIn(u"auditor1"_s);
         static const QRegularExpression number(u"[0-9]+"_s);
         int compared = 0;
-        for (const PlacedList& placed :
-             listsOf(m_window, {u"inbox"_s, u"unknown"_s, u"reconciliation"_s, u"messages"_s})) {
+        for (const PlacedList& placed : listsOf(m_window, {})) {
             placed.show(m_window);
             const ListPage* list = placed.list;
             QList<Chip*> chips = list->scopes() ? list->scopes()->findChildren<Chip*>() : QList<Chip*>{nullptr};

@@ -39,11 +39,12 @@ inline QVector<PlacedList> listsOf(const ui::MainWindow* window, const QStringLi
     return lists;
 }
 
-// A payment with a refund and a dispute, a Failed one, a pending request, a transfer and a withdrawal.
+// A payment with a refund and a dispute, an Unknown and a Failed one, a pending request, a transfer and a withdrawal.
 inline void seedEveryList(WholeConsole& console)
 {
     const std::string engine = "'00000000-0000-7000-8000-0000000000ff'";
     PaymentSeed& seed = console.seed();
+    seed.payment("Unknown", "SILENT-3092", 12'000, "fourth-0c44e1ab");
     seed.payment("Failed", "DECLINED-4471", 31'000, "first-7f3a91c2");
     seed.approve("finance1", seed.request("operations2", "reverse_payment",
                                           seed.payment("Completed", "PAID-905512", 100'000, "second-b81d04e6"), 4'000));

@@ -16,7 +16,7 @@ using namespace Qt::Literals::StringLiterals;
 class SearchTest : public ConsoleTest {
     Q_OBJECT
 
-    static QStringList exceptedPages() { return {u"inbox"_s, u"unknown"_s, u"reconciliation"_s, u"messages"_s}; }
+    static QStringList exceptedPages() { return {u"inbox"_s}; } // its rows are cards; see InboxTest
     static QString firstHalf(const QString& text)
     {
         return text.left(std::max<qsizetype>(4, (text.size() + 1) / 2)).trimmed();
@@ -166,7 +166,7 @@ private Q_SLOTS:
         seedEveryList(*m_console);
         m_window = m_console->signInAt(u"payments"_s, u"operations1"_s);
         auto* list = static_cast<ListPage*>(m_window->page());
-        QTRY_COMPARE_WITH_TIMEOUT(list->model()->rowCount(), 3, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(list->model()->rowCount(), 4, kWait);
         const RecordView* view = list->table()->mainView();
         const QPoint cell = view->visualRect(list->model()->index(2, list->model()->columnOf(u"decline"_s))).center();
         QContextMenuEvent click(QContextMenuEvent::Mouse, cell, view->viewport()->mapToGlobal(cell));

@@ -27,13 +27,31 @@ class MessagesPageTest : public ConsoleTest {
     MessagesPage* m_page = nullptr;
     QString m_payment;
 
-    void open(const QString& login, const QString& filter = u"tab:parked"_s)
+    void open(const QString& login, const QString& filter = {})
     {
         m_page = static_cast<MessagesPage*>(m_console->signInAt(u"messages"_s, login)->page());
         m_page->showFiltered(filter);
         settle();
     }
-    MessagesPanel* panel() const { return static_cast<MessagesPanel*>(m_page->current()); }
+    MessagesPage* panel() const { return m_page; }
+    inbox::InboxPage* parked() const { return static_cast<inbox::InboxPage*>(m_console->window()->page(u"inbox"_s)); }
+    QStringList parkedStages() const
+    {
+        settle();
+        QStringList stages;
+        for (int row = 0; row < parked()->model()->rowCount(); ++row)
+            stages << parked()->problemAt(row).cause;
+        stages.sort();
+        return stages;
+    }
+    MessageDetail* inspectParked(const QString& stage) const
+    {
+        parked()->showFiltered(u"stage:"_s + stage);
+        settle();
+        parked()->table()->select(parked()->model()->recordId(0));
+        settle();
+        return parked()->detail()->findChild<MessageDetail*>();
+    }
     QStringList column(const QString& id) const
     {
         QStringList cells;
@@ -124,19 +142,23 @@ private Q_SLOTS:
 
     void theFilterNarrowsTheList()
     {
-        open(u"support1"_s);
-        const QStringList ofPayment{u"Webhook"_s, u"Outbox"_s};
-        const QString merchant = column(u"merchant"_s).value(0);
+        m_console->openInbox(u"support1"_s, {});
+        const QStringList ofPayment{u"outbox"_s, u"webhook"_s};
+        const auto merchant = QString::fromStdString(m_console->sql("select merchant from console.record"));
         for (const auto& [filter, stages] :
-             QVector<std::pair<QString, QStringList>>{{u"stage:queue"_s, {u"Worker queue"_s}},
+             QVector<std::pair<QString, QStringList>>{{u"stage:queue"_s, {u"queue"_s}},
                                                       {u"merchant:"_s + merchant, ofPayment},
                                                       {u"merchant:nobody"_s, {}},
+                                                      {u"payment:"_s + m_payment, ofPayment},
                                                       {m_payment, ofPayment},
                                                       {u"invoice:\"45 982\""_s, {}},
-                                                      {u"45982 type:payment.completed"_s, {u"Webhook"_s}}}) {
-            typeInto(panel()->filterField(), filter);
-            QTRY_COMPARE_WITH_TIMEOUT(column(u"stage"_s), stages, kWait);
+                                                      {u"45982 type:payment.completed"_s, {u"webhook"_s}}}) {
+            typeInto(parked()->filterField(), filter);
+            QTRY_COMPARE_WITH_TIMEOUT(parkedStages(), stages, kWait);
         }
+        m_console->sql("update tekil.webhook_delivery set state = 'pending'");
+        open(u"support1"_s, u"45982 type:payment.completed stage:webhook"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(column(u"stage"_s), QStringList{u"Webhook"_s}, kWait);
         for (const QString& wrong : {u"state:x"_s, u"stage:"_s, u"stage:x"_s, u"type:x"_s, u"payment:1"_s, u"\"a"_s,
                                      u"stage:queue stage:outbox"_s})
             QVERIFY2(!parseMessageFilter(wrong).error.isEmpty(), qPrintable(wrong));
@@ -144,18 +166,16 @@ private Q_SLOTS:
 
     void theDetailShowsThePayloadAsTextAndLeadsToThePayment()
     {
-        open(u"operations1"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 3, kWait);
-        const MessageDetail* detail = panel()->detail();
-        inspect(1);
+        m_console->openInbox(u"operations1"_s, {});
+        const MessageDetail* detail = inspectParked(u"queue"_s);
         QTRY_COMPARE_WITH_TIMEOUT(detail->payload()->toPlainText(), u"<h1>no JSON"_s, kWait);
         QVERIFY(!detail->acts()->button(u"payment"_s)->isEnabled());
         for (const QLabel* label : detail->findChildren<QLabel*>())
             QVERIFY2(label->textFormat() == Qt::PlainText && !label->toolTip().contains(u"<b>"_s),
                      qPrintable(label->text()));
-        inspect(2);
+        inspectParked(u"outbox"_s);
         QTRY_VERIFY_WITH_TIMEOUT(textsUnder(detail).contains(u"first 16,000 of 10,000,000 bytes"_s), kWait);
-        inspect(0);
+        inspectParked(u"webhook"_s);
         QTRY_VERIFY_WITH_TIMEOUT(textsUnder(detail).contains(u"https://shop.example/hook\n"_s), kWait);
         shootScreens(*m_console->window(), u"messages-parked"_s);
         QTest::mouseClick(detail->acts()->button(u"payment"_s), Qt::LeftButton);
@@ -165,61 +185,66 @@ private Q_SLOTS:
 
     void supportSeesNoPayloadAndCannotAct()
     {
+        m_console->openInbox(u"support1"_s, {});
+        const MessageDetail* detail = inspectParked(u"webhook"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(detail).contains(u"may not see payloads"_s), kWait);
+        QVERIFY(detail->payload()->toPlainText().isEmpty());
+        for (const QString& action : {u"retry"_s, u"discard"_s})
+            QVERIFY2(!detail->acts()->button(action)->isEnabled(), qPrintable(action));
         open(u"support1"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 3, kWait);
         inspect(0);
-        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(panel()->detail()).contains(u"may not see payloads"_s), kWait);
-        QVERIFY(panel()->detail()->payload()->toPlainText().isEmpty());
-        for (const QString& action : {u"retry"_s, u"retryAll"_s, u"discard"_s})
+        for (const QString& action : {u"retry"_s, u"retryAll"_s})
             QVERIFY2(!panel()->acts()->button(action)->isEnabled(), qPrintable(action));
     }
 
-    void theSelectedParkedMessagesAreRequeued()
+    void parkedMessagesOfOneStageAndMerchantAreResentTogether()
     {
-        open(u"operations1"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 3, kWait);
-        panel()->table()->mainView()->selectAll();
-        click(u"retry"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->resultBand()->sentence(), u"Messages queued for retry: 3."_s, kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 0, kWait);
-        QCOMPARE(m_console->sql("select count(*) from console.message where state = 'pending' and tries = 0"), "4");
+        addQueued(4, "parked");
+        m_console->openInbox(u"operations1"_s, {});
+        Button* resend = inspectParked(u"queue"_s)->acts()->button(u"retry"_s);
+        QCOMPARE(resend->text(), u"Resend 5 messages"_s);
+        QTest::mouseClick(resend, Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(parked()->model()->rowCount(), 0, kWait);
+        QCOMPARE(m_console->sql("select count(*) from tekil.queue_message where state = 'pending' and tries = 0"), "5");
+        QCOMPARE(m_console->sql("select count(*) from console.message where state = 'parked'"), "2");
     }
 
     void retryAllTakesOnlyTheMessagesThatItCounted()
     {
-        addQueued(kMostMessages + 10, "parked");
-        open(u"finance1"_s, u"tab:parked stage:queue"_s);
-        const std::string parked = "select count(*) from console.message where state = 'parked'";
+        addQueued(kMostMessages + 11, "pending");
+        m_console->sql("update tekil.queue_message set next_at = now() + interval '1 h' where state = 'pending'");
+        open(u"finance1"_s, u"stage:queue"_s);
+        const std::string later = "select count(*) from tekil.queue_message where next_at > now()";
         click(u"retryAll"_s);
         auto* dialog = openDialog<RetryAllDialog>();
         QVERIFY(dialog);
         QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Retry 5,000"_s, kWait);
         QVERIFY(textsUnder(dialog).contains(u"More than 5,000"_s));
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql(parked), "13", kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql(later), "11", kWait);
         click(u"retryAll"_s);
         dialog = openDialog<RetryAllDialog>();
         QVERIFY(dialog);
         QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Retry 11"_s, kWait);
-        m_console->sql("insert into tekil.queue_message values ('late', null, '', 'parked', 1, now(), null, now())");
+        m_console->sql("insert into tekil.queue_message values ('late', null, '', 'pending', 1, now() + interval '1 "
+                       "h', null, now())");
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql(parked), "3", kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql(later), "1", kWait);
     }
 
     void aDiscardNeedsAReasonWhichTheTimelineShows()
     {
-        open(u"operations1"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 3, kWait);
-        inspect(0);
-        click(u"discard"_s);
+        m_console->openInbox(u"operations1"_s, {});
+        const ActionBar* row = inspectParked(u"webhook"_s)->acts();
+        QTest::mouseClick(row->button(u"discard"_s), Qt::LeftButton);
         auto* dialog = openDialog<DiscardDialog>();
         QVERIFY(dialog);
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
         QVERIFY(dialog->isVisible());
         QTest::keyClicks(dialog->reasonField(), u"shop has closed"_s);
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 2, kWait);
-        QTest::mouseClick(panel()->detail()->acts()->button(u"payment"_s), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(parked()->model()->rowCount(), 0, kWait);
+        QTest::mouseClick(row->button(u"payment"_s), Qt::LeftButton);
         const auto* inspector = recordIn(m_console->window());
         QTRY_VERIFY_WITH_TIMEOUT(inspector && inspector->record(), kWait);
         const history::HistoryStep last = history::stepsOf(*inspector->record()).back();
@@ -230,13 +255,13 @@ private Q_SLOTS:
     void pagingKeepsEveryMessageWhenTimesAreEqual()
     {
         open(u"support1"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->statusParts(), QStringList{u"Messages: 3"_s}, kWait);
-        addQueued(450, "parked");
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->statusParts(), QStringList{u"Messages: 1"_s}, kWait);
+        addQueued(450, "pending");
         QTRY_VERIFY_WITH_TIMEOUT(panel()->statusParts().front().endsWith(u"or more"_s), kWait);
         m_console->window()->session()->setPaused(true); // a refresh would fill in rows that paging had skipped
         settle();
         KeysetModel* model = panel()->model();
-        QTRY_VERIFY_WITH_TIMEOUT((model->fetchMore({}), model->rowCount() == 453), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT((model->fetchMore({}), model->rowCount() == 451), kWait);
         QVERIFY(!model->canFetchMore({}));
     }
 
@@ -318,8 +343,9 @@ private Q_SLOTS:
         QCOMPARE(alarmTitle(alarm, 0), u"Parked webhooks: 2"_s);
         const auto [pageId, filter] = placeOf(alarm);
         open(u"support1"_s, u"tab:waiting"_s);
-        m_console->window()->page(pageId)->showFiltered(filter);
-        QTRY_COMPARE_WITH_TIMEOUT(column(u"stage"_s), QStringList{u"Webhook"_s}, kWait);
+        Q_EMIT m_page->listWanted(pageId, filter);
+        QCOMPARE(m_console->window()->page(), parked());
+        QCOMPARE(parkedStages(), QStringList{u"webhook"_s});
     }
 };
 

@@ -22,16 +22,6 @@ QVector<Rows> resultOf(Session& session, Lane lane, const QVector<Query>& querie
     return result->rows;
 }
 
-// How often the statements that are prepared on the inspector's connection have read the cases.
-std::int64_t caseReads(Session& session)
-{
-    const Query count{u"test"_s,
-                      u"select coalesce(sum(generic_plans + custom_plans), 0)::bigint from pg_prepared_statements"
-                      " where statement like '%console.reconciliation' || '_case c%'"_s,
-                      {}};
-    return resultOf(session, Lane::Inspector, {count}).front().front().int64(0);
-}
-
 } // namespace
 
 class IdleTest : public ConsoleTest {
@@ -67,20 +57,14 @@ private Q_SLOTS:
         notifyPayments();
         QVERIFY(changed.wait(30'000));
         settle();
-        const auto* deferred = m_window->findChild<QTimer*>(u"deferredCaseCounts"_s); // from when the page was shown
-        QVERIFY(deferred);
-        QTRY_VERIFY_WITH_TIMEOUT(!deferred->isActive(), 120'000);
-        settle();
         const std::string lists = lastQuery("finance1", "lists");
-        const std::int64_t cases = caseReads(session);
-        QVERIFY(!lists.empty() && cases > 0);
+        QVERIFY(!lists.empty());
         for (int i = 0; i < 5; ++i) {
             notifyPayments();
             QVERIFY(changed.wait(30'000));
         }
         settle();
         QCOMPARE(lastQuery("finance1", "lists"), lists);
-        QCOMPARE(caseReads(session), cases);
     }
 
     void theLastOfSeveralPaymentsStillReachesAThrottledPage()
@@ -103,11 +87,15 @@ private Q_SLOTS:
         m_window = m_console->signInAt(u"reports"_s, u"finance2"_s);
         settle();
         QCOMPARE(m_window->page(u"approvals"_s)->badge(), 0);
-        QCOMPARE(m_window->page(u"reconciliation"_s)->badge(), 0);
+        QCOMPARE(m_window->page(u"inbox"_s)->badge(), 0);
         m_console->seedDay();
         QTRY_VERIFY(m_window->page(u"approvals"_s)->badge() > 0);
-        m_console->seedSettlementDay();
-        QTRY_VERIFY(m_window->page(u"reconciliation"_s)->badge() > 0);
+        QTRY_COMPARE(m_window->page(u"inbox"_s)->badge(), 2);
+        m_window = m_console->signInAt(u"reports"_s, u"operations1"_s);
+        settle();
+        const int before = m_window->page(u"inbox"_s)->badge();
+        m_console->settlement().file("day.csv", {{"sale", "", "BNK-4", 57'600}});
+        QTRY_COMPARE(m_window->page(u"inbox"_s)->badge(), before + 1);
     }
 
     void aMinimizedWindowReadsNothingUntilItIsRestored_data()

@@ -210,7 +210,7 @@ private Q_SLOTS:
         QCOMPARE(found(u"refund-1"_s), u"Refund of invoice 77"_s);
         QCOMPARE(found(QString::fromStdString(refund).right(8)), u"Refund of invoice 77"_s);
         QCOMPARE(found(u"PO-1"_s) + u'|' + found(u"TRACE-9"_s), u"Payout PO-1|Payout PO-1"_s);
-        QCOMPARE(search(m_window, u"BNK-STRAY"_s, u"record"_s).value(0).pageId, u"reconciliation"_s);
+        QCOMPARE(search(m_window, u"BNK-STRAY"_s, u"record"_s).value(0).pageId, u"inbox"_s);
     }
 
     void aSharedReferenceFindsEveryMatch()
@@ -219,7 +219,7 @@ private Q_SLOTS:
         m_console->seed().payment("Unknown", "bank-77");
         open(m_console->seed().payment("Completed", "FTR-2026-77")); // its provider reference is bank-77
         QVERIFY(found(u"bank-77"_s).startsWith(u"Invoice bank-77|Invoice FTR-2026-77|"_s));
-        QCOMPARE(search(m_window, u"bank-77"_s, u"record"_s).value(2).pageId, u"reconciliation"_s);
+        QCOMPARE(search(m_window, u"bank-77"_s, u"record"_s).value(2).pageId, u"inbox"_s);
         QCOMPARE(found(u"FTR…6-77"_s), u"Invoice FTR-2026-77"_s);
     }
 

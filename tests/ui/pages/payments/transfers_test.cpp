@@ -4,7 +4,7 @@
 #include "ui/pages/accounts/account_detail.h"
 #include "ui/pages/books/reports/report.h"
 #include "ui/pages/inbox/approvals/request_detail.h"
-#include "ui/pages/inbox/inbox_source.h"
+#include "ui/pages/inbox/unknown/unknown_source.h"
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/assignments/work_dialogs.h"
@@ -27,28 +27,6 @@ class TransfersTest : public ConsoleTest {
     static std::string engine() { return "'00000000-0000-7000-8000-0000000000ff'"; }
     std::string sql(const std::string& text) const { return m_console->sql(text); }
 
-    // From account 101 of shop, which needs approval above 1,000.00. An outcome is the provider's, or "pending".
-    std::string withdraw(const std::string& reference, std::int64_t minor, const std::string& outcome = {},
-                         const std::string& destination = "ba_main")
-    {
-        sql("update tekil.merchant set withdrawals_allowed = true, approve_above = 1000, daily_limit = 5000;"
-            "update tekil.provider set features = '{withdraw}'");
-        std::string id = sql(
-            "select c.operation_id from tekil.claim_keys(array[row (1, 'key-" + reference
-            + "', gen_random_uuid(), 'withdrawal', null, 1, sha256('w'), 101, 1, null, 'withdrawal', '" + reference
-            + "', false, " + std::to_string(minor) + ", 'TRY', 'For Ayse', null, null, null, null, '" + destination
-            + "', json_build_object('order', 'O-" + reference + "')::text)::tekil.claim_row], " + engine()
-            + ", '30 s') c, tekil.accept_operations('withdrawal', array[c.operation_id], '{1}', " + engine() + ")");
-        if (outcome.empty())
-            return id;
-        const std::string fenced = "('{" + id + "}', '{1}', ";
-        const std::string result = outcome == "captured" ? "'{captured}', '{po-" + reference + "}', '{null}'"
-                                                         : "'{unknown}', '{null}', '{" + outcome + "}'";
-        sql("select attempt from tekil.open_attempts" + fenced + "array['{}'], " + engine() + ", '30 s', '1 s')");
-        sql("select result from tekil.finish_operations" + fenced + "'{1}', " + result + ", '{200}', array['{}'], "
-            + engine() + ", '{f}')");
-        return id;
-    }
     std::string transfer(const std::string& reference, std::int64_t minor)
     {
         const std::string seller = sql("select tekil.open_account('TRY', 'Seller', 'customer')");
@@ -110,10 +88,10 @@ class TransfersTest : public ConsoleTest {
 private Q_SLOTS:
     void theListsShowEveryStatusAndFilter()
     {
-        withdraw("W1", 10'000, "captured");
-        bankReturns(withdraw("W2", 20'000, "captured", "ba_old"));
-        withdraw("W3", 30'000, "no_answer");
-        withdraw("W4", 400'000);
+        m_console->seed().withdraw("W1", 10'000, "captured");
+        bankReturns(m_console->seed().withdraw("W2", 20'000, "captured", "ba_old"));
+        m_console->seed().withdraw("W3", 30'000, "no_answer");
+        m_console->seed().withdraw("W4", 400'000);
         transfer("T1", 5'000);
         transfer("T2", 9'000'000'000);
         ListPage* list = openWithdrawals(u"finance1"_s);
@@ -141,7 +119,7 @@ private Q_SLOTS:
 
     void aReturnedWithdrawalShowsItsHistoryAndLinks()
     {
-        const std::string id = withdraw("W1", 10'000, "captured");
+        const std::string id = m_console->seed().withdraw("W1", 10'000, "captured");
         m_console->settlement().file("friday.csv", {{"withdrawal", id, "po-W1", -10'000}});
         bankReturns(id);
         ListPage* page = openWithdrawals(u"finance1"_s);
@@ -172,9 +150,9 @@ private Q_SLOTS:
 
     void aSearchListsEachMatchOnceWithTheExactOneFirst()
     {
-        withdraw("R", 10'000);
+        m_console->seed().withdraw("R", 10'000);
         const std::string first = transfer("R1", 5'000);
-        withdraw("R2", 10'000);
+        m_console->seed().withdraw("R2", 10'000);
         sql("insert into tekil.key_event (merchant_id, idempotency_key, kind, facts) values "
             "(1, 'second', 'refused', jsonb_build_object('firstOperationId', '"
             + first + "'))");
@@ -186,8 +164,8 @@ private Q_SLOTS:
 
     void supportFindsThemButSeesNoCustomerData()
     {
-        const std::string paid = withdraw("W1", 10'000, "captured");
-        withdraw("W2", 400'000);
+        const std::string paid = m_console->seed().withdraw("W1", 10'000, "captured");
+        m_console->seed().withdraw("W2", 400'000);
         transfer("T1", 5'000);
         ListPage* page = openWithdrawals(u"support1"_s);
         QCOMPARE(found(u"key-T1"_s), u"Transfer T1 by idempotency key"_s);
@@ -212,7 +190,7 @@ private Q_SLOTS:
         seed.executeActions();
         sql("update tekil.payment set metadata = json_build_object('order', 'A-7') where invoice_id = '77';"
             "update tekil.refund set metadata = json_build_object('ticket', 'R 9')");
-        withdraw("W1", 10'000);
+        m_console->seed().withdraw("W1", 10'000);
         openWithdrawals(u"finance1"_s);
         QCOMPARE(found(u"metadata.order:O-W1"_s), u"Withdrawal W1 by metadata"_s);
         m_window->showPage(u"payments"_s);
@@ -232,8 +210,9 @@ private Q_SLOTS:
 
     void theApproverSeesDestinationBalanceLimitsAndRecentWithdrawals()
     {
-        withdraw("W1", 70'000, "captured");
-        const std::string known = withdraw("W2", 400'000), fresh = withdraw("W3", 200'000, {}, "ba_new");
+        m_console->seed().withdraw("W1", 70'000, "captured");
+        const std::string known = m_console->seed().withdraw("W2", 400'000),
+                          fresh = m_console->seed().withdraw("W3", 200'000, {}, "ba_new");
         actions::RequestDetail* detail = openRequest(fresh);
         QCOMPARE(detail->sentence(), u"Pay out 2,000.00 TRY for shop through bank (reference W3)."_s);
         for (const QString& text :
@@ -262,8 +241,8 @@ private Q_SLOTS:
 
     void anUnknownWithdrawalIsWorkedOnInTheQueue()
     {
-        const std::string id = withdraw("W1", 10'000, "no_answer");
-        withdraw("W2", 20'000, "pending");
+        const std::string id = m_console->seed().withdraw("W1", 10'000, "no_answer");
+        m_console->seed().withdraw("W2", 20'000, "pending");
         m_console->seed().letSendsPass();
         m_window = m_console->signInAt(u"unknown"_s, u"operations1"_s);
         Alarm alarm;
@@ -300,14 +279,14 @@ private Q_SLOTS:
 
     void onlyWithdrawalsThatNeedAnOperatorRaiseAnAlarm()
     {
-        const std::string waiting = withdraw("W1", 400'000);
-        withdraw("W2", 10'000, "pending");
+        const std::string waiting = m_console->seed().withdraw("W1", 400'000);
+        m_console->seed().withdraw("W2", 10'000, "pending");
         QCOMPARE(alarmsIn("4 days"), "");
         sql("update tekil.withdrawal set unknown_reason = 'inquiry_failed' where reference = 'W2'");
         QCOMPARE(alarmsIn("4 days"), "");
         QCOMPARE(alarmsIn("7 days 1 minute"), "withdrawal unknown 1");
-        withdraw("W3", 10'000, "no_answer");
-        withdraw("W4", 10'000);
+        m_console->seed().withdraw("W3", 10'000, "no_answer");
+        m_console->seed().withdraw("W4", 10'000);
         m_console->seed().approve("finance1", waiting); // and no engine executes it
         QCOMPARE(alarmsIn("1 minute"), "");
         QCOMPARE(alarmsIn("16 minutes"), "withdrawal processing 2, withdrawal unknown 1");
@@ -316,9 +295,9 @@ private Q_SLOTS:
 
     void anAccountShowsTheirEntriesAndReservations()
     {
-        bankReturns(withdraw("W1", 10'000, "captured"));
-        withdraw("W2", 30'000, "no_answer");
-        withdraw("W3", 400'000);
+        bankReturns(m_console->seed().withdraw("W1", 10'000, "captured"));
+        m_console->seed().withdraw("W2", 30'000, "no_answer");
+        m_console->seed().withdraw("W3", 400'000);
         const std::string moved = transfer("T1", 5'000);
         m_window = m_console->signInAt(u"accounts"_s, u"finance1"_s);
         m_window->page()->open(u"101"_s);
@@ -335,7 +314,7 @@ private Q_SLOTS:
 
     void aCaseOffersToResolveItsWithdrawal()
     {
-        const std::string id = withdraw("W1", 10'000, "no_answer");
+        const std::string id = m_console->seed().withdraw("W1", 10'000, "no_answer");
         sql("update tekil.withdrawal set provider_reference = 'po-W1'");
         m_console->settlement().file("friday.csv", {{"withdrawal", id, "po-W1", -12'000}});
         QCOMPARE(sql("select withdrawal_reference from console.settlement_exception where is_open"), "W1");
@@ -352,9 +331,9 @@ private Q_SLOTS:
 
     void theReportsSumAndNameThem()
     {
-        withdraw("W1", 10'000, "captured");
-        bankReturns(withdraw("W2", 20'000, "captured"));
-        withdraw("W3", 400'000);
+        m_console->seed().withdraw("W1", 10'000, "captured");
+        bankReturns(m_console->seed().withdraw("W2", 20'000, "captured"));
+        m_console->seed().withdraw("W3", 400'000);
         transfer("T1", 5'000);
         transfer("T2", 9'000'000'000);
         const QDate today = QDateTime::currentDateTimeUtc().date();

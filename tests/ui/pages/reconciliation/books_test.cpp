@@ -3,7 +3,6 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "ui/pages/books/reconciliation/cases/cases_panel.h"
 #include "ui/pages/books/reconciliation/files_panel.h"
 #include "ui/pages/transactions/disputes_page.h"
 #include "ui/records/actions/dispute_fields.h"
@@ -49,7 +48,6 @@ class BooksFormsTest : public ConsoleTest {
         pick(form->reasonCodeField(), u"other"_s);
         QTest::keyClicks(form->reasonField(), u"as discussed"_s);
         pick(form->evidenceKindField(), u"provider_statement"_s);
-        QTest::keyClicks(form->evidenceField(), u"ticket 12"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview() && form->actButton()->isEnabled(), kWait);
         shootScreens(*form, screen);
         QTRY_VERIFY_WITH_TIMEOUT(form->actButton()->isEnabled(), kWait); // another language reloads the preview
@@ -117,10 +115,10 @@ private Q_SLOTS:
         QCOMPARE(m_console->seed().executeActions(), "executed");
         const std::string account = m_console->sql(
             "select min(account_id) from tekil.account where kind = 'customer' and currency = 'TRY'");
-        reconciliation::CasesPanel* cases = m_console->openReconciliation()->cases();
+        inbox::InboxPage* cases = m_console->openInbox(u"finance1"_s, {});
         QTRY_COMPARE_WITH_TIMEOUT(cases->model()->rowCount(), 1, kWait);
         cases->table()->select(cases->model()->recordId(0));
-        RequestDialog* form = press(cases->detail()->acts()->button(u"move_suspense"_s));
+        RequestDialog* form = press(cases->detail()->actionRow()->button(u"move_suspense"_s));
         QVERIFY(form);
         QVERIFY(!form->ownFields()->members()); // losses must be chosen
         form->amountField()->setText(u"20.00"_s);

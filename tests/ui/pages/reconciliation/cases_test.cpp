@@ -5,9 +5,7 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
-#include "ui/pages/books/reconciliation/cases/cases_panel.h"
 #include "ui/pages/books/reconciliation/files_panel.h"
-#include "ui/pages/books/reconciliation/proposals/proposals_panel.h"
 #include "ui/pages/inbox/approvals/approvals_page.h"
 #include "ui/pages/inbox/approvals/request_detail.h"
 #include "ui/pages/transactions/payments/payments_page.h"
@@ -42,27 +40,19 @@ class CasesTest : public ConsoleTest {
 
     ReconciliationPage* m_page = nullptr;
 
-    CasesPanel* cases() const { return m_page->cases(); }
+    inbox::InboxPage* cases() const { return static_cast<inbox::InboxPage*>(m_console->window()->page(u"inbox"_s)); }
+    CaseDetail* caseDetail() const { return cases()->detail()->findChild<CaseDetail*>(); }
     FilesPanel* files() const { return m_page->files(); }
     static QString cell(const RecordModel& model, int row, const QString& column)
     {
         return model.index(row, model.columnOf(column)).data().toString();
     }
-    int rowOfKind(const QString& kind) const
-    {
-        for (int row = 0; row < cases()->model()->rowCount(); ++row)
-            if (cell(*cases()->model(), row, u"kind"_s) == caseWords(kind).name)
-                return row;
-        return -1;
-    }
-    // Chooses it in the list and waits until its record is read.
     void choose(const QString& kind)
     {
-        QTRY_VERIFY_WITH_TIMEOUT(rowOfKind(kind) >= 0, kWait);
-        const QString id = cases()->model()->recordId(rowOfKind(kind));
-        cases()->table()->select(id);
-        QTRY_VERIFY_WITH_TIMEOUT(cases()->detail()->record() && cases()->detail()->record()->id == id.toLongLong(),
-                                 kWait);
+        const std::string id = m_console->sql("select max(case_id) from tekil.reconciliation_case where kind = '"
+                                              + kind.toStdString() + "'");
+        cases()->open(u"case/"_s + QString::fromStdString(id));
+        QTRY_VERIFY_WITH_TIMEOUT(caseDetail()->record() && caseDetail()->record()->id == std::stoll(id), kWait);
     }
     std::string takenBy() const
     {
@@ -87,37 +77,37 @@ private Q_SLOTS:
     void whatAFileContradictsIsACaseWithItsMoneyAndItsDay()
     {
         m_console->seedSettlementDay();
-        m_page = m_console->openReconciliation();
+        m_console->openInbox(u"finance1"_s, {});
         QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 2, kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->counts().open, 2, kWait);
-        QCOMPARE(cases()->counts().atRisk, (QVector<Amount>{{92'500, 2, u"TRY"_s}}));
-        QCOMPARE(m_console->window()->rail()->badge(u"reconciliation"_s), 2);
-        QCOMPARE(cell(*cases()->model(), rowOfKind(u"late_capture"_s), u"atRisk"_s), u"349.00"_s);
         choose(u"late_capture"_s);
+        const inbox::InboxProblem row = cases()->problemAt(cases()->table()->selectedRows().value(0));
+        QCOMPARE(row.amount, (Amount{34'900, 2, u"TRY"_s}));
         const std::string due = m_console->sql(
             "select due_on from console.reconciliation_case where kind = 'late_capture'");
-        QCOMPARE(cell(*cases()->model(), rowOfKind(u"late_capture"_s), u"due"_s), QString::fromStdString(due));
+        QCOMPARE(m_console->sql("select (to_timestamp(" + std::to_string(row.deadlineUs / 1'000'000)
+                                + ") at time zone console.business_zone())::date"),
+                 due);
         for (const QString& said : {u"invoice 46001"_s, u"due "_s + QString::fromStdString(due), u"BNK-3"_s,
                                     u"bank-2026-03-05.csv, line 4"_s})
-            QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(cases()->detail()).contains(said), qPrintable(said), kWait);
+            QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(caseDetail()).contains(said), qPrintable(said), kWait);
         shootScreens(*m_console->window(), u"cases"_s);
         m_console->window()->resize(1280, 720);
         shootScreens(*m_console->window(), u"cases-1280x720"_s);
         // From the case to its payment.
-        QTest::mouseClick(cases()->detail()->acts()->button(u"payment"_s), Qt::LeftButton);
+        QTest::mouseClick(caseDetail()->acts()->button(u"payment"_s), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"record"_s, kWait);
         m_console->window()->goBack();
-        QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"reconciliation"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"inbox"_s, kWait);
     }
 
     void aCaseIsTakenAlsoWhileItsRecordIsHidden()
     {
         m_console->seedSettlementDay();
-        m_page = m_console->openReconciliation(u"operations1"_s);
-        Q_EMIT m_page->inspectorWanted(false);
+        m_console->openInbox(u"operations1"_s, {});
         QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 2, kWait);
         cases()->table()->select(cases()->model()->recordId(0));
-        QTRY_VERIFY_WITH_TIMEOUT(cases()->acts()->button(u"take"_s)->isEnabled(), kWait);
+        Q_EMIT cases()->inspectorWanted(false);
+        QTRY_VERIFY_WITH_TIMEOUT(cases()->acts()->button(u"take"_s)->isVisible(), kWait);
         QTest::mouseClick(cases()->acts()->button(u"take"_s), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(takenBy(), "operations1", kWait);
         QTRY_COMPARE_WITH_TIMEOUT(cases()->acts()->button(u"take"_s)->text(), u"Unassign"_s, kWait);
@@ -127,7 +117,7 @@ private Q_SLOTS:
     void aCaseIsTakenNotedAndHandedOver()
     {
         m_console->seedSettlementDay();
-        m_page = m_console->openReconciliation(u"operations1"_s);
+        m_console->openInbox(u"operations1"_s, {});
         QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 2, kWait);
         QWidget* list = cases()->table()->mainView();
         const auto isReady = [&](const QString& act) {
@@ -140,7 +130,7 @@ private Q_SLOTS:
         QTest::keyClick(list, Qt::Key_T);
         QTRY_COMPARE_WITH_TIMEOUT(takenBy(), "operations1", kWait);
         QTRY_COMPARE_WITH_TIMEOUT(cases()->acts()->button(u"take"_s)->text(), u"Unassign"_s, kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->counts().mine, 1, kWait);
+        QCOMPARE(cases()->problemAt(0).assignee, u"operations1"_s);
         QTRY_VERIFY_WITH_TIMEOUT(isReady(u"note"_s), kWait);
         QTest::keyClick(list, Qt::Key_O);
         auto* note = openDialog<recovery::NoteDialog>();
@@ -149,9 +139,9 @@ private Q_SLOTS:
         QTest::mouseClick(note->actButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select kind || ' ' || note from tekil.desk_note"),
                                   "case asked the bank", kWait);
-        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(cases()->detail()).contains(u"asked the bank"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(caseDetail()).contains(u"asked the bank"_s), kWait);
         QTRY_VERIFY_WITH_TIMEOUT(isReady(u"handOver"_s), kWait);
-        QTest::mouseClick(cases()->acts()->button(u"handOver"_s), Qt::LeftButton);
+        chooseFrom(caseDetail()->acts()->button(u"more"_s), u"handOver"_s);
         auto* over = openDialog<recovery::HandOverDialog>();
         QVERIFY(over);
         pick(over->personField(), u"finance2"_s);
@@ -166,9 +156,9 @@ private Q_SLOTS:
         const std::string unknown = m_console->seed().payment("Unknown", "45982", 57'600);
         m_console->seed().letSendsPass();
         m_console->settlement().file("strange.csv", {{"sale", "", "BNK-4", 57'600}});
-        m_page = m_console->openReconciliation(u"finance1"_s);
+        m_console->openInbox(u"finance1"_s, {});
         choose(u"unexpected_charge"_s);
-        Button* match = cases()->detail()->acts()->button(u"force_match"_s);
+        Button* match = caseDetail()->acts()->button(u"force_match"_s);
         QTRY_VERIFY_WITH_TIMEOUT(match->isVisible() && match->isEnabled(), kWait);
         QTest::mouseClick(match, Qt::LeftButton);
         QPointer<MatchDialog> which = openDialog<MatchDialog>();
@@ -181,7 +171,6 @@ private Q_SLOTS:
         pick(form->reasonCodeField(), u"investigated"_s);
         pick(form->evidenceKindField(), u"provider_statement"_s);
         QTest::keyClicks(form->reasonField(), u"the bank names the invoice"_s);
-        QTest::keyClicks(form->evidenceField(), u"letter 12"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview() && form->actButton()->isEnabled(), kWait);
         shootScreens(*form, u"match-request"_s);
         QTest::mouseClick(form->actButton(), Qt::LeftButton);
@@ -190,7 +179,7 @@ private Q_SLOTS:
                                               " and state = 'pending' and evidence ->> 'payment' = '"
                                               + unknown + "'");
         QVERIFY(!id.empty());
-        QTRY_VERIFY_WITH_TIMEOUT(cases()->detail()->record() && cases()->detail()->record()->request, kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(caseDetail()->record() && caseDetail()->record()->request, kWait);
         QVERIFY(!match->isEnabled());
         QCOMPARE(m_console->sql("select status from tekil.payment where operation_id = '" + unknown + "'"), "Unknown");
         m_console->seed().approve("finance2", id);
@@ -199,12 +188,13 @@ private Q_SLOTS:
                  "Completed");
         QCOMPARE(m_console->seed().problems(), std::string());
         m_console->seed().ringDoorbell();
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(), u"No open cases."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(), u"Nothing is waiting."_s, kWait);
 
         // It was not that one's: the match is taken back in the same way.
-        QTest::mouseClick(cases()->scopes()->chip(u"resolved"_s), Qt::LeftButton);
-        choose(u"unexpected_charge"_s);
-        Button* undo = cases()->detail()->acts()->button(u"undo_match"_s);
+        chooseFrom(cases()->menuButton(), u"Resolved cases"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 1, kWait);
+        cases()->table()->select(cases()->model()->recordId(0));
+        Button* undo = caseDetail()->acts()->button(u"undo_match"_s);
         QTRY_VERIFY_WITH_TIMEOUT(undo->isVisible() && undo->isEnabled(), kWait);
         QTest::mouseClick(undo, Qt::LeftButton);
         QPointer<actions::RequestDialog> back = openDialog<actions::RequestDialog>();
@@ -229,19 +219,18 @@ private Q_SLOTS:
     void aChargeThatWasGivenBackEndsItsCaseByTwoPeople()
     {
         m_console->seedSettlementDay();
-        m_page = m_console->openReconciliation(u"finance1"_s);
+        m_console->openInbox(u"finance1"_s, {});
         choose(u"late_capture"_s);
-        Button* back = cases()->detail()->acts()->button(u"return_charge"_s);
+        Button* back = caseDetail()->acts()->button(u"return_charge"_s);
         QTRY_VERIFY_WITH_TIMEOUT(back->isVisible() && back->isEnabled(), kWait);
-        QVERIFY(cases()->detail()->acts()->button(u"close_case"_s)->isVisible());
-        QVERIFY(!cases()->detail()->acts()->button(u"reverse_payment"_s)->isVisible());
+        QVERIFY(caseDetail()->acts()->isOffered(u"close_case"_s));
+        QVERIFY(!caseDetail()->acts()->isOffered(u"reverse_payment"_s));
         QTest::mouseClick(back, Qt::LeftButton);
         QPointer<actions::RequestDialog> form = openDialog<actions::RequestDialog>();
         QVERIFY(form);
         pick(form->reasonCodeField(), u"investigated"_s);
         pick(form->evidenceKindField(), u"provider_statement"_s);
         QTest::keyClicks(form->reasonField(), u"the bank has returned it"_s);
-        QTest::keyClicks(form->evidenceField(), u"letter 12"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview() && form->actButton()->isEnabled(), kWait);
         const ChangeRow charge = form->findChild<ChangeTable*>()->rows().back();
         QCOMPARE(charge.label + u' ' + charge.cells.join(u' '), u"Charge BNK-3 349.00 refunded"_s);
@@ -250,74 +239,31 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!form || !form->isVisible(), kWait);
         const std::string id = m_console->sql(
             "select request_id from tekil.action_request where kind = 'return_charge' and state = 'pending'");
-        QTRY_VERIFY_WITH_TIMEOUT(cases()->detail()->record() && cases()->detail()->record()->request, kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(caseDetail()->record() && caseDetail()->record()->request, kWait);
         m_console->seed().approve("finance2", id);
         QCOMPARE(m_console->seed().executeActions(), "executed");
         QCOMPARE(m_console->sql("select state from tekil.reconciliation_case where kind = 'late_capture'"), "resolved");
         QCOMPARE(m_console->seed().problems(), std::string());
     }
 
-    // What only fits by its amount is proposed: one person refuses it, and it counts once two have confirmed it.
-    void whatIsOnlyProposedIsRefusedByOneAndConfirmedByTwo()
+    void aRejectedSuggestionLeavesItsPaymentAndItsChargeAsTwoProblems()
     {
-        const std::string one = m_console->seed().payment("Unknown", "45982", 57'600);
         m_console->seed().payment("Unknown", "45983", 41'000);
-        m_console->seed().letSendsPass();
-        m_console->settlement().file("strange.csv", {{"sale", "", "BNK-4", 57'600}, {"sale", "", "BNK-5", 41'000}});
-        m_page = m_console->openReconciliation(u"finance1"_s);
-        m_page->showTab(ReconciliationPage::Tab::Proposals);
-        ProposalsPanel* proposals = m_page->proposals();
-        QTRY_COMPARE_WITH_TIMEOUT(proposals->count(), 2, kWait);
-        const auto rowOf = [proposals](const QString& word) {
-            for (int row = 0; row < proposals->count(); ++row)
-                if (cell(*proposals->model(), row, u"fits"_s) == word)
-                    return proposals->model()->recordId(row);
-            return QString();
-        };
-        proposals->table()->select(rowOf(u"invoice 45983"_s));
-        shootScreens(*m_console->window(), u"proposals"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(proposals->acts()->button(u"refuse"_s)->isEnabled(), kWait);
-        QTest::mouseClick(proposals->acts()->button(u"refuse"_s), Qt::LeftButton);
+        m_console->settlement().file("strange.csv", {{"sale", "", "BNK-5", 41'000}});
+        m_console->openInbox(u"finance1"_s, {});
+        QCOMPARE(cases()->model()->rowCount(), 1);
+        cases()->table()->select(cases()->model()->recordId(0));
+        settle();
+        QTest::mouseClick(cases()->detail()->actionRow()->button(u"refuse"_s), Qt::LeftButton);
         auto* why = openDialog<recovery::NoteDialog>();
         QVERIFY(why);
         QTest::keyClicks(why->noteField(), u"another customer"_s);
         QTest::mouseClick(why->actButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(proposals->count(), 1, kWait);
-        QCOMPARE(
-            m_console->sql("select outcome || ' ' || reason from tekil.settlement_proposal where outcome is not null"),
-            "refused another customer");
-        proposals->table()->select(rowOf(u"invoice 45982"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(proposals->acts()->button(u"accept"_s)->isEnabled(), kWait);
-        QTest::mouseClick(proposals->acts()->button(u"accept"_s), Qt::LeftButton);
-        QPointer<actions::RequestDialog> form = openDialog<actions::RequestDialog>();
-        QVERIFY(form);
-        pick(form->reasonCodeField(), u"investigated"_s);
-        pick(form->evidenceKindField(), u"provider_statement"_s);
-        QTest::keyClicks(form->reasonField(), u"asked the bank"_s);
-        QTest::keyClicks(form->evidenceField(), u"letter 12"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview() && form->actButton()->isEnabled(), kWait);
-        QTest::mouseClick(form->actButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select count(*) from tekil.action_request where kind = 'force_match'"
-                                                 " and state = 'pending' and evidence ->> 'payment' = '"
-                                                 + one + "'"),
-                                  "1", kWait);
-    }
-
-    void casesAreNarrowedByWhatTheyWaitFor()
-    {
-        m_console->seedSettlementDay();
-        m_console->sql("update tekil.reconciliation_case set opened_at = opened_at - interval '20 days' where kind = "
-                       "'late_capture'");
-        m_page = m_console->openReconciliation();
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->counts().overdue, 1, kWait);
-        QTest::mouseClick(cases()->scopes()->chip(u"overdue"_s), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 1, kWait);
-        QCOMPARE(rowOfKind(u"late_capture"_s), 0);
-        QTest::mouseClick(cases()->scopes()->chip(u"mine"_s), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(), u"No cases are assigned to you."_s,
-                                  kWait);
-        m_page->showFiltered(u"critical"_s); // as an alarm leads here
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 2, kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(cases()->table()->newRowsButton()->isVisible(), kWait); // the case is more urgent
+        cases()->table()->newRowsButton()->click();
+        QCOMPARE(cases()->model()->rowCount(), 2);
+        QCOMPARE(m_console->sql("select outcome || ' ' || reason from tekil.settlement_proposal"),
+                 "refused another customer");
     }
 
     void escTakesNobodyFromTheirTab()
@@ -430,7 +376,7 @@ private Q_SLOTS:
     void whoeverOnlyReadsSeesWhyNothingCanBeDone()
     {
         m_console->seedSettlementDay();
-        m_page = m_console->openReconciliation(u"support1"_s);
+        m_console->openInbox(u"support1"_s, {});
         choose(u"unexpected_charge"_s);
         for (const QString& act : {u"take"_s, u"note"_s, u"handOver"_s}) {
             QVERIFY(!cases()->acts()->button(act)->isEnabled());
@@ -440,24 +386,17 @@ private Q_SLOTS:
         settle();
         QCOMPARE(takenBy(), std::string());
         // What the provider calls it may name a person.
-        QVERIFY(!textsUnder(cases()->detail()).contains(u"BNK-4"_s));
-        QVERIFY(!m_page->offerFor({u"/etc/passwd"_s}).isTaken);
+        QVERIFY(!textsUnder(caseDetail()).contains(u"BNK-4"_s));
+        QVERIFY(!m_console->window()->page(u"reconciliation"_s)->offerFor({u"/etc/passwd"_s}).isTaken);
     }
 
     void nothingYetAndAllDoneSayDifferentThings()
     {
         m_page = m_console->openReconciliation();
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(),
-                                  u"No settlement file has been imported yet."_s, kWait);
-        shootScreens(*m_console->window(), u"cases-empty"_s);
-        m_page->showTab(ReconciliationPage::Tab::Files);
         QTRY_COMPARE_WITH_TIMEOUT(files()->findChild<TableNotice*>()->what(),
                                   u"No settlement files have been imported."_s, kWait);
         QTest::mouseClick(files()->scopes()->chip(u"open"_s), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(files()->findChild<TableNotice*>()->what(), u"No files need attention."_s, kWait);
-        m_console->settlement().file("a.csv", {{"sale", m_console->seed().payment("Completed", "1"), "B-1", 100'000}});
-        m_page->showTab(ReconciliationPage::Tab::Cases);
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(), u"No open cases."_s, kWait);
     }
 };
 

@@ -108,7 +108,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(textsUnder(panel()->detail()).contains(u"Underpaid by 25.00 TRY"_s), kWait);
         QVERIFY(!panel()->detail()->acts()->button(u"undo"_s)->isEnabled()); // not support's to ask for
         QTest::mouseClick(panel()->detail()->acts()->button(u"case"_s), Qt::LeftButton);
-        QCOMPARE(m_page->tab(), ReconciliationPage::Tab::Cases);
+        QCOMPARE(m_console->window()->page()->id(), u"inbox"_s);
+        QCOMPARE(m_console->window()->page()->place().record, u"case/1"_s);
     }
 };
 

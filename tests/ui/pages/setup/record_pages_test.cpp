@@ -87,7 +87,7 @@ private Q_SLOTS:
                                    u"12 passed, 1 failed, 3 not checked"_s});
         shootScreens(*m_window, u"setup-provider"_s);
         expectCountOpensItsRows(u"Unknown payments, refunds and withdrawals"_s, 3);
-        expectCountOpensItsRows(u"Inbox items"_s, 3);
+        expectCountOpensItsRows(u"Inbox items"_s, 1); // one outage
     }
 
     void aMerchantCountsOnlyItsOwnWorkAndWebhooks()
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(buttons, (QStringList{u"Edit…"_s, u"More"_s}));
         shootScreens(*m_window, u"setup-merchant"_s);
         expectCountOpensItsRows(u"Unknown payments, refunds and withdrawals"_s, 2);
-        expectCountOpensItsRows(u"Inbox items"_s, 2);
+        expectCountOpensItsRows(u"Inbox items"_s, 1); // one outage
         expectCountOpensItsRows(u"Undelivered, still retried"_s, 2);
     }
 

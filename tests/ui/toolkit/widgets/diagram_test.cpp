@@ -4,7 +4,7 @@
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
 #include "tests/support/ui_screens.h"
-#include "ui/pages/inbox/cause_list.h"
+#include "ui/pages/inbox/unknown/cause_list.h"
 #include "ui/toolkit/widgets/diagrams/state_diagram.h"
 #include "ui/toolkit/widgets/text/figures.h"
 

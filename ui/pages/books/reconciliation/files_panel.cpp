@@ -2,7 +2,6 @@
 #include "ui/pages/books/reconciliation/files_panel.h"
 
 #include "sql_console.h"
-#include "ui/records/cases/case_requests.h"
 #include "ui/records/cases/case_words.h"
 #include "ui/records/files/file_words.h"
 #include "ui/toolkit/db/scoped_list_source.h"
@@ -100,11 +99,6 @@ FilesPanel::FilesPanel(Session* session)
                 .scopes = {kAllFiles, kOpenFiles},
                 .adjustExport = adjustFileExport})
 {
-    connect(detail(), &FileDetail::requestWanted, this, [this, session](const QString& kind) {
-        const FileRecord& file = *detail()->record();
-        requestOfFile(session, kind, file.id, file.name, file.report.provider, this,
-                      [this](const QString&) { refreshNow(); });
-    });
     start();
 }
 

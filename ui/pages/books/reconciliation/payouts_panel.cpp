@@ -2,7 +2,6 @@
 #include "ui/pages/books/reconciliation/payouts_panel.h"
 
 #include "sql_console.h"
-#include "ui/records/cases/case_requests.h"
 #include "ui/records/cases/case_words.h"
 #include "ui/records/payouts/payout_record.h"
 #include "ui/toolkit/db/scoped_list_source.h"
@@ -73,9 +72,6 @@ PayoutsPanel::PayoutsPanel(Session* session)
                          .scopes = {kAllPayouts, kAwaitedPayouts, kWrongPayouts},
                          .adjustExport = adjustPayoutExport})
 {
-    connect(detail(), &PayoutDetail::takingBackWanted, this, [this, session] {
-        requestTakingBack(session, *detail()->record(), this, [this](const QString&) { refreshNow(); });
-    });
     start();
 }
 

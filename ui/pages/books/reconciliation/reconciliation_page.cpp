@@ -2,14 +2,11 @@
 #include "ui/pages/books/reconciliation/reconciliation_page.h"
 
 #include "sql_console.h"
-#include "ui/pages/books/reconciliation/cases/cases_panel.h"
 #include "ui/pages/books/reconciliation/clearing/clearing_panel.h"
 #include "ui/pages/books/reconciliation/files_panel.h"
 #include "ui/pages/books/reconciliation/imports/import_panel.h"
 #include "ui/pages/books/reconciliation/payouts_panel.h"
 #include "ui/pages/books/reconciliation/profiles/profiles_panel.h"
-#include "ui/pages/books/reconciliation/proposals/proposals_panel.h"
-#include "ui/records/cases/case_record.h"
 #include "ui/records/cases/case_requests.h"
 #include "ui/records/cases/case_words.h"
 #include "ui/toolkit/db/list_query.h"
@@ -30,8 +27,7 @@ namespace tekil::ui::reconciliation {
 using namespace Qt::Literals::StringLiterals;
 
 ReconciliationPage::ReconciliationPage(Session* session)
-    : m_session(session), m_toImport(new Button({})), m_cases(new CasesPanel(session)),
-      m_proposals(new ProposalsPanel(session)), m_payouts(new PayoutsPanel(session)),
+    : m_session(session), m_toImport(new Button({})), m_payouts(new PayoutsPanel(session)),
       m_clearing(new ClearingPanel(session)), m_files(new FilesPanel(session)), m_profiles(new ProfilesPanel(session)),
       m_import(new ImportPanel(session))
 {
@@ -39,26 +35,9 @@ ReconciliationPage::ReconciliationPage(Session* session)
     m_toImport->setKeyCap(u"Ctrl+O"_s);
     m_toImport->setShortcut({}); // it is the window's
     header().row->addWidget(m_toImport);
-    setTabs({m_cases, m_proposals, m_payouts, m_clearing, m_files, m_profiles, m_import});
-    connect(session, &Session::changedThrottled, this, [this] {
-        if (isVisible())
-            onLive();
-    });
-    connect(session, &Session::workChanged, this, [this] {
-        if (!isVisible())
-            m_cases->readCounts(); // for the badge
-    });
-    connect(session, &Session::stateChanged, this, [this] {
-        showScope();
-        if (m_session->state().reads())
-            onLive();
-    });
+    setTabs({m_files, m_payouts, m_clearing, m_profiles, m_import});
+    connect(session, &Session::stateChanged, this, &ReconciliationPage::showImportButton);
     connect(m_toImport, &Button::clicked, this, &ReconciliationPage::chooseFiles);
-    connect(m_cases, &CasesPanel::countsChanged, this, [this] {
-        showScope();
-        Q_EMIT badgeChanged();
-    });
-    connect(m_proposals, &DeskPage::statusChanged, this, &ReconciliationPage::showScope);
     connect(m_files, &FilesPanel::importWanted, this, &ReconciliationPage::chooseFiles);
     connect(m_import, &ImportPanel::stageChanged, this, &ReconciliationPage::showImport);
     connect(m_import, &ImportPanel::releaseWanted, this,
@@ -67,7 +46,6 @@ ReconciliationPage::ReconciliationPage(Session* session)
                               [this](const QString& id) { Q_EMIT recordWanted(u"approvals"_s, id); });
             });
     showImport();
-    m_cases->readCounts();
 }
 
 QString ReconciliationPage::id() const
@@ -90,35 +68,17 @@ void ReconciliationPage::showTab(Tab tab)
     tabs()->setCurrentIndex(static_cast<int>(tab));
 }
 
-void ReconciliationPage::refreshNow()
-{
-    TabbedPage::refreshNow();
-    m_cases->readCounts();
-}
-
 void ReconciliationPage::showFiltered(const QString& filter)
 {
-    if (filter == QLatin1String("tab:files"))
-        return showTab(Tab::Files);
-    if (filter == QLatin1String("tab:clearing"))
-        return showTab(Tab::Clearing);
-    showTab(Tab::Cases);
-    m_cases->showFiltered(filter);
-}
-
-int ReconciliationPage::badge() const
-{
-    return m_cases->counts().open;
+    showTab(filter == u"tab:clearing" ? Tab::Clearing : Tab::Files);
+    if (filter == u"import")
+        chooseFiles();
 }
 
 void ReconciliationPage::open(const QString& recordId)
 {
     const QString kind = recordId.section(u'/', 0, 0);
-    showTab(kind == u"file"_s       ? Tab::Files
-            : kind == u"proposal"_s ? Tab::Proposals
-            : kind == u"payout"_s   ? Tab::Payouts
-            : kind == u"profile"_s  ? Tab::Profiles
-                                    : Tab::Cases);
+    showTab(kind == u"payout"_s ? Tab::Payouts : kind == u"profile"_s ? Tab::Profiles : Tab::Files);
     current()->open(recordId.section(u'/', 1));
 }
 
@@ -196,28 +156,8 @@ void ReconciliationPage::chooseFiles()
     chooser->open();
 }
 
-void ReconciliationPage::onLive()
+void ReconciliationPage::showImportButton()
 {
-    if (isVisible() && current() != m_proposals) // its count is on the tab bar
-        m_proposals->model()->readAgain();
-    m_cases->readCounts();
-}
-
-void ReconciliationPage::showScope()
-{
-    const CaseCounts& counts = m_cases->counts();
-    QStringList parts;
-    if (counts.open > 0)
-        parts << tr("%n open cases", nullptr, counts.open);
-    if (!counts.atRisk.isEmpty()) {
-        const Amount& first = counts.atRisk.front();
-        parts << tr("%1 at risk", "an amount").arg(formatter().money(first.minor, first.exponent, first.currency))
-                     + (counts.atRisk.size() > 1 ? u" +%1"_s.arg(counts.atRisk.size() - 1) : QString());
-    }
-    header().subtitle->setWordWrap(true); // its amount must not be cut
-    header().subtitle->setText(parts.join(u" · "_s));
-    tabs()->setCount(static_cast<int>(Tab::Cases), counts.open);
-    tabs()->setCount(static_cast<int>(Tab::Proposals), m_proposals->count());
     const QString why = whyNot(m_session->facts().role, u"operations"_s);
     m_toImport->setEnabled(why.isEmpty());
     m_toImport->setToolTip(why);
@@ -239,13 +179,12 @@ void ReconciliationPage::retranslate()
 {
     TabbedPage::retranslate();
     m_toImport->setText(tr("Import…"));
-    showScope();
+    showImportButton();
 }
 
 void ReconciliationPage::showEvent(QShowEvent* event)
 {
     DeskPage::showEvent(event);
-    onLive();
     if (!std::exchange(m_resumed, true))
         m_import->resume();
 }

@@ -1,4 +1,4 @@
-// The page "Reconciliation": what contradicts the books, the files that tell of it, and files brought by hand.
+// The Reconciliation page: settlement files and their import, payouts and clearing. Cases are in the inbox.
 #pragma once
 
 #include "ui/toolkit/db/session.h"
@@ -6,13 +6,11 @@
 
 namespace tekil::ui::reconciliation {
 
-class CasesPanel;
 class ClearingPanel;
 class FilesPanel;
 class ImportPanel;
 class PayoutsPanel;
 class ProfilesPanel;
-class ProposalsPanel;
 
 class ReconciliationPage : public TabbedPage {
     Q_OBJECT
@@ -20,11 +18,9 @@ public:
     explicit ReconciliationPage(Session* session);
 
     enum class Tab : std::uint8_t {
-        Cases,
-        Proposals,
+        Files,
         Payouts,
         Clearing,
-        Files,
         Profiles,
         Import
     }; // Import only while there is something to import
@@ -34,10 +30,8 @@ public:
     QString id() const override;
     QString word() const override;
     Icon icon() const override { return Icon::Reconciliation; }
-    void refreshNow() override;
-    void showFiltered(const QString& filter) override; // of the cases, as in CaseScope
-    int badge() const override;
-    void open(const QString& recordId) override; // "case/3", "payout/ID", "file/12", "profile/my-bank"
+    void showFiltered(const QString& filter) override; // "tab:files", "tab:clearing" or "import"
+    void open(const QString& recordId) override; // "payout/ID", "file/12", "profile/my-bank"
     bool finds() const override { return true; }
     void find(const QString& text, std::function<void(const FindAnswer&)> then) override;
     std::optional<PageJob> job() const override;
@@ -47,8 +41,6 @@ public:
     void takeFiles(const QStringList& paths) override;
     void chooseFiles() override;
 
-    CasesPanel* cases() const { return m_cases; }
-    ProposalsPanel* proposals() const { return m_proposals; }
     PayoutsPanel* payouts() const { return m_payouts; }
     ClearingPanel* clearing() const { return m_clearing; }
     FilesPanel* files() const { return m_files; }
@@ -59,8 +51,7 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    void onLive();
-    void showScope();
+    void showImportButton();
     void showImport();
     static FindHit hitOf(const Row& row);
     void retranslate() override;
@@ -68,8 +59,6 @@ private:
     Session* m_session;
     quint64 m_find = 0;
     Button* m_toImport;
-    CasesPanel* m_cases;
-    ProposalsPanel* m_proposals;
     PayoutsPanel* m_payouts;
     ClearingPanel* m_clearing;
     FilesPanel* m_files;

@@ -18,8 +18,8 @@ HandoverPage::HandoverPage(Session* session)
                          .source = new HandoverSource(session),
                          .detail = new DetailView,
                          .sortColumn = u"opened"_s,
-                         .scopes = {u"waiting"_s, u"opened"_s, u"closed"_s, u"notes"_s},
-                         .actions = {u"open"_s, u"note"_s, u"copy"_s},
+                         .scopes = {u"opened"_s, u"closed"_s, u"notes"_s},
+                         .actions = {u"open"_s, u"note"_s, u"copy"_s, u"inbox"_s},
                          .adjustExport = [](TableExport& table) { table.useField(u"#id"_s, ColumnKind::Id, 2); }}),
       m_summary(new HandoverSummary(session)), m_note(new Label({}, Face::Second))
 {
@@ -90,6 +90,8 @@ void HandoverPage::trigger(const QString& action)
 {
     if (action == u"note"_s)
         return addNote();
+    if (action == u"inbox"_s)
+        return Q_EMIT listWanted(u"inbox"_s, {});
     if (action == u"copy"_s) {
         QGuiApplication::clipboard()->setText(m_summary->plainText());
         return showResult(MessageBand::Kind::Quiet, tr("The summary is on the clipboard."));
@@ -115,24 +117,21 @@ void HandoverPage::addNote()
 
 EmptyText HandoverPage::emptyText() const
 {
-    if (filter() == u"waiting"_s)
-        return {
-            EmptyText::Kind::AllDone, tr("Nothing is waiting."), tr("The next shift starts with no open work."), {}};
     return {
         EmptyText::Kind::NothingMatches, tr("Nothing in this period."), tr("Choose an earlier time to see more."), {}};
 }
 
 void HandoverPage::retranslate()
 {
-    const auto [opened, closed, waiting] = m_summary->totals();
-    scopes()->setWord(u"waiting"_s, tr("Still waiting"), waiting);
-    scopes()->setWord(u"opened"_s, tr("Opened"), opened);
-    scopes()->setWord(u"closed"_s, tr("Closed"), closed);
+    const auto totals = m_summary->totals();
+    scopes()->setWord(u"opened"_s, tr("Opened"), totals.at(0));
+    scopes()->setWord(u"closed"_s, tr("Closed"), totals.at(1));
     scopes()->setWord(u"notes"_s, tr("Notes"));
     scopes()->setAccessibleName(tr("Handover filter"));
     acts()->button(u"open"_s)->setText(tr("Open record"));
     acts()->button(u"note"_s)->setText(tr("Add handover note…"));
     acts()->button(u"copy"_s)->setText(tr("Copy summary"));
+    acts()->button(u"inbox"_s)->setText(tr("Show what still waits"));
     updateActions();
 }
 

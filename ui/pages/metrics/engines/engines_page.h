@@ -25,7 +25,7 @@ public:
 protected:
     Read nextRead() override;
     void present() override;
-    QString subtitle() const override { return tr("and their database"); }
+    QString subtitle() const override { return tr("all engines and the database"); }
 
 private:
     struct Section {

@@ -1,13 +1,14 @@
-// The Messages page: a summary of all stages above the lists of parked and waiting messages.
+// The Messages page: a summary of all stages above the messages that wait for delivery. Parked ones are in the inbox.
 #pragma once
 
 #include "ui/pages/metrics/messages/message_summary.h"
-#include "ui/pages/metrics/messages/messages_panel.h"
-#include "ui/toolkit/lists/tabbed_page.h"
+#include "ui/records/messages/message_detail.h"
+#include "ui/records/messages/message_source.h"
+#include "ui/toolkit/lists/list_page.h"
 
 namespace tekil::ui::messages {
 
-class MessagesPage : public TabbedPage {
+class MessagesPage : public ListPage {
     Q_OBJECT
 public:
     explicit MessagesPage(Session* session);
@@ -16,22 +17,23 @@ public:
     QString word() const override { return tr("Messages"); }
     Icon icon() const override { return Icon::Messages; }
     void refreshNow() override;
-    void tick() override;
-    void open(const QString& messageId) override { current()->open(messageId); }
-    // A leading "tab:parked" or "tab:waiting" chooses the list.
-    void showFiltered(const QString& filter) override;
-
+    void showFiltered(const QString& filter) override; // it may begin with "tab:waiting", as alarms name it
     MessageSummary* summary() const { return m_summary; }
-    MessagesPanel* parked() const { return m_parked; }
-    MessagesPanel* waiting() const { return m_waiting; }
-
-protected:
-    void showEvent(QShowEvent* event) override;
+    QStringList statusParts() const override;
+    void tick() override;
+    MessageDetail* detail() const { return static_cast<MessageDetail*>(spec().detail); }
 
 private:
-    Session* m_session;
+    EmptyText emptyText() const override;
+    QString countText(std::int64_t count, bool isExact) const override;
+    void retranslate() override;
+    void refreshRows() override;
+    void updateActions() override;
+    void trigger(const QString& action) override;
+    void showEvent(QShowEvent* event) override;
+    void retry(const QStringList& ids);
+
     MessageSummary* m_summary;
-    MessagesPanel *m_parked, *m_waiting;
 };
 
 } // namespace tekil::ui::messages

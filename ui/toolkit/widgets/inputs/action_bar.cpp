@@ -2,9 +2,16 @@
 #include "ui/toolkit/widgets/inputs/action_bar.h"
 
 #include <QEvent>
+#include <QMenu>
 #include <QPainter>
 
 namespace tekil::ui {
+
+namespace {
+
+const QString kMore = QStringLiteral("more");
+
+} // namespace
 
 ActionBar::ActionBar(QWidget* parent)
     : QWidget(parent), m_selection(new Label({}, Face::Body, QFont::DemiBold, Ink::First, this)),
@@ -48,10 +55,133 @@ void ActionBar::setAllowed(const QString& id, bool allowed)
 
 void ActionBar::setOffered(const QString& id, bool offered)
 {
-    if (Button* act = button(id))
-        act->setVisible(offered);
+    Act* act = find(id);
+    if (!act)
+        return;
+    act->isOffered = offered;
+    act->button->setVisible(offered && act->menu.isEmpty() && (!m_shown || m_shown->contains(id)));
     updateGeometry();
     arrange(width(), true);
+}
+
+ActionBar::Act* ActionBar::find(const QString& id)
+{
+    const auto found = std::ranges::find(m_acts, id, &Act::id);
+    return found == m_acts.end() ? nullptr : &*found;
+}
+
+bool ActionBar::isOffered(const QString& id) const
+{
+    return std::ranges::any_of(m_acts, [&id](const Act& act) { return act.id == id && act.isOffered; });
+}
+
+void ActionBar::setObstacle(const QString& id, const QString& reason)
+{
+    Act* act = find(id);
+    if (!act)
+        return;
+    act->obstacle = reason;
+    act->button->setEnabled(reason.isEmpty());
+    act->button->setAccessibleDescription(reason);
+}
+
+void ActionBar::fold(const QStringList& shown, bool hasPrimary)
+{
+    if (!button(kMore)) {
+        add(kMore, {});
+        addMenu(kMore);
+    }
+    button(kMore)->setText(tr("More"));
+    m_shown = shown;
+    m_shown->removeIf([this](const QString& id) { return id == kMore || !isOffered(id); });
+    const bool hasMore = !actions().isEmpty()
+                         || std::ranges::any_of(m_acts, [this](const Act& act) { return isUnder(act, kMore); });
+    if (hasMore)
+        *m_shown << kMore;
+    std::ranges::stable_sort(m_acts, {}, [this](const Act& act) { return std::size_t(m_shown->indexOf(act.id)); });
+    QString reason;
+    Button* previous = nullptr;
+    for (const Act& act : std::as_const(m_acts)) {
+        const bool isShown = m_shown->contains(act.id);
+        const bool isPrimary = hasPrimary && isShown && !previous && act.id != kMore;
+        act.button->setVisible(isShown);
+        act.button->setWeight(isPrimary ? Button::Weight::Primary : Button::Weight::Plain);
+        if (!isShown)
+            continue;
+        if (reason.isEmpty())
+            reason = act.obstacle;
+        if (previous)
+            setTabOrder(previous, act.button);
+        previous = act.button;
+    }
+    setReason(reason);
+}
+
+QString ActionBar::primary() const
+{
+    for (const Act& act : m_acts)
+        if (!act.button->isHidden() && act.button->weight() == Button::Weight::Primary)
+            return act.id;
+    return {};
+}
+
+void ActionBar::setMembers(const QString& id, const QStringList& members)
+{
+    if (!button(id)->menu())
+        addMenu(id);
+    for (Act& act : m_acts)
+        if (members.contains(act.id) || act.menu == id)
+            act.menu = members.contains(act.id) ? id : QString();
+}
+
+void ActionBar::addMenu(const QString& id)
+{
+    auto* menu = new QMenu(button(id));
+    connect(menu, &QMenu::aboutToShow, this, [this, id] { fillMenu(id); });
+    button(id)->setMenu(menu);
+}
+
+// A menu's members move to "more" while its own button is not shown.
+bool ActionBar::isUnder(const Act& act, const QString& menu) const
+{
+    if (!act.isOffered || act.button->menu() || (m_shown && m_shown->contains(act.id)))
+        return false;
+    return menu == (!m_shown || m_shown->contains(act.menu) ? act.menu : kMore);
+}
+
+void ActionBar::fillMenu(const QString& id)
+{
+    QMenu* menu = button(id)->menu();
+    menu->clear();
+    QString obstacle; // stands once below the actions that it prevents
+    const auto explain = [&] {
+        if (!obstacle.isEmpty())
+            menu->addAction(QStringLiteral("    ") + obstacle)->setEnabled(false);
+    };
+    for (const Act& act : std::as_const(m_acts)) {
+        if (!isUnder(act, id))
+            continue;
+        if (act.obstacle != obstacle)
+            explain();
+        obstacle = act.obstacle;
+        QAction* entry = menu->addAction(act.button->text(), act.button, &Button::click);
+        entry->setData(act.id);
+        entry->setEnabled(act.button->isEnabled());
+    }
+    explain();
+    if (id != kMore)
+        return;
+    menu->addSeparator();
+    menu->addActions(actions());
+}
+
+void ActionBar::closeMenus()
+{
+    for (const Act& act : std::as_const(m_acts))
+        if (QMenu* menu = act.button->menu()) {
+            menu->close();
+            menu->clear();
+        }
 }
 
 void ActionBar::setReason(const QString& reason)
@@ -61,7 +191,9 @@ void ActionBar::setReason(const QString& reason)
     m_reason->setVisible(!reason.isEmpty());
     // The reason belongs to each act it disables, for those who hear the window.
     for (const Act& act : m_acts)
-        act.button->setAccessibleDescription(act.button->isEnabled() ? QString() : reason);
+        act.button->setAccessibleDescription(act.button->isEnabled()  ? QString()
+                                             : act.obstacle.isEmpty() ? reason
+                                                                      : act.obstacle);
     updateGeometry();
     arrange(width(), true);
     update();

@@ -68,6 +68,12 @@ void MessageBand::showResult(Kind kind, const QString& sentence, const QString& 
     m_isResult = true;
     setKind(kind);
     setText(sentence, whatToDo);
+    if (!m_close) {
+        m_row->addWidget(m_close = new IconButton(Icon::Close, {}), 0, Qt::AlignTop);
+        connect(m_close, &IconButton::clicked, this, &MessageBand::expire);
+    }
+    m_close->setIcon(Icon::Close, tr("Close"));
+    m_close->setHidden(isSuccess(kind));
     show();
     isSuccess(kind) ? m_expiry.start() : m_expiry.stop();
 }

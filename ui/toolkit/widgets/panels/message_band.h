@@ -40,6 +40,7 @@ private:
     Label* m_sentence;
     Label* m_whatToDo;
     QHBoxLayout* m_row;
+    IconButton* m_close = nullptr; // of a result that does not expire
     QTimer m_expiry;
     bool m_isResult = false;
 };

@@ -279,9 +279,11 @@ void RecordView::setHoverRow(int row)
             viewport()->update(rowRect(touched));
 }
 
+// What a row has beyond the usual height is a heading above it.
 QRect RecordView::rowRect(int row) const
 {
-    return {0, rowViewportPosition(row), viewport()->width(), rowHeight(row)};
+    const int height = std::min(rowHeight(row), verticalHeader()->defaultSectionSize());
+    return {0, rowViewportPosition(row) + rowHeight(row) - height, viewport()->width(), height};
 }
 
 void RecordView::scrollTo(const QModelIndex& index, ScrollHint hint)

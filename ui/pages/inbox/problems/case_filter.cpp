@@ -1,5 +1,5 @@
 // Each of these fields has its fragments in sql/console/reconciliation/cases.sql.
-#include "ui/pages/books/reconciliation/cases/case_filter.h"
+#include "ui/pages/inbox/problems/case_filter.h"
 
 #include "ui/records/cases/case_kinds.h"
 
@@ -37,11 +37,9 @@ FilterTerms caseTerms()
 
 QVector<PresetView> casePresets()
 {
-    return {{CaseFilter::tr("Critical"), u"severity:critical"_s},
+    return {{CaseFilter::tr("Critical cases"), u"severity:critical"_s},
             {CaseFilter::tr("Duplicate charges"), u"type:duplicate_charge"_s},
-            {CaseFilter::tr("Missing payouts"), u"type:payout_not_arrived"_s},
-            {CaseFilter::tr("Created today"), u"created:today"_s},
-            {CaseFilter::tr("Older than a week"), u"created:..-8d"_s}};
+            {CaseFilter::tr("Missing payouts"), u"type:payout_not_arrived"_s}};
 }
 
 } // namespace tekil::ui::reconciliation

@@ -1,46 +1,16 @@
 // The list of cases as the statement of sql/console/reconciliation gives it.
-#include "ui/pages/books/reconciliation/cases/case_source.h"
+#include "ui/pages/inbox/problems/case_source.h"
 
 #include "sql_console.h"
-#include "ui/pages/books/reconciliation/cases/case_filter.h"
+#include "ui/pages/inbox/problems/case_filter.h"
 #include "ui/records/cases/case_words.h"
 #include "ui/records/payments/desk_standing.h"
 
 #include <QCoreApplication>
 
-#include <array>
-#include <utility>
-
 namespace tekil::ui::reconciliation {
 
 using namespace Qt::Literals::StringLiterals;
-
-namespace {
-
-const std::array<std::pair<CaseScope, QString>, 6> kScopes{{{CaseScope::Open, u"open"_s},
-                                                            {CaseScope::Overdue, u"overdue"_s},
-                                                            {CaseScope::Mine, u"mine"_s},
-                                                            {CaseScope::Resolved, u"resolved"_s},
-                                                            {CaseScope::Critical, u"critical"_s},
-                                                            {CaseScope::Warning, u"warning"_s}}};
-
-} // namespace
-
-QString filterOf(CaseScope scope)
-{
-    for (const auto& [one, name] : kScopes)
-        if (one == scope)
-            return name;
-    return {};
-}
-
-std::optional<CaseScope> caseScopeOf(const QString& filter)
-{
-    for (const auto& [scope, name] : kScopes)
-        if (name == filter.section(u' ', 0, 0))
-            return scope;
-    return std::nullopt;
-}
 
 QVector<Column> caseColumns()
 {
@@ -70,18 +40,17 @@ void adjustCaseExport(TableExport& table)
     table.useField(u"payment"_s, ColumnKind::Id, 12, QCoreApplication::translate("CaseColumns", "Payment"));
 }
 
+std::optional<ListQuery> caseList(const QString& filter, std::int64_t nowUs)
+{
+    ListQuery list(sql::console::reconciliation::cases);
+    list.where(filter.section(u' ', 0, 0), {});
+    return applyFilter(list, caseTerms(), filter.section(u' ', 1), nowUs) ? std::optional(list) : std::nullopt;
+}
+
 std::optional<QVector<Query>> CaseSource::queriesFor(const PageRequest& request) const
 {
-    const std::optional<CaseScope> scope = caseScopeOf(request.query.filter);
-    TEKIL_CHECK(scope.has_value());
-    ListQuery list(sql::console::reconciliation::cases);
-    if (scope == CaseScope::Critical || scope == CaseScope::Warning)
-        list.where(u"open"_s, {}).where(u"alarm"_s, {{u":alarm"_s, filterOf(*scope)}});
-    else
-        list.where(filterOf(*scope), {});
-    if (!applyFilter(list, caseTerms(), request.query.filter.section(u' ', 1), session()->serverNowUs()))
-        return std::nullopt;
-    return QVector<Query>{paged(list, request, {u":cursor"_s})};
+    const std::optional<ListQuery> list = caseList(request.query.filter, session()->serverNowUs());
+    return list ? std::optional(QVector<Query>{paged(*list, request, {u":cursor"_s})}) : std::nullopt;
 }
 
 RecordRow CaseSource::rowOf(const Row& row) const

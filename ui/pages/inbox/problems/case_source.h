@@ -1,4 +1,4 @@
-// Gives the keyset model its pages of cases: open, overdue, one's own, resolved.
+// The open or the resolved cases, with the columns of their export.
 #pragma once
 
 #include "ui/toolkit/db/list_query.h"
@@ -7,10 +7,8 @@
 
 namespace tekil::ui::reconciliation {
 
-// The filter begins with one of these, by its fragment's name; "critical" and "warning" are open ones of that severity.
-enum class CaseScope : std::uint8_t { Open, Overdue, Mine, Resolved, Critical, Warning };
-QString filterOf(CaseScope scope);
-std::optional<CaseScope> caseScopeOf(const QString& filter);
+// The filter begins with "open" or "resolved". Nothing if the rest is not valid.
+std::optional<ListQuery> caseList(const QString& filter, std::int64_t nowUs);
 
 QVector<Column> caseColumns();
 void adjustCaseExport(TableExport& table);

@@ -1,4 +1,4 @@
-#include "ui/pages/inbox/inbox_source.h"
+#include "ui/pages/inbox/unknown/unknown_source.h"
 
 #include "sql_console.h"
 #include "ui/records/assignments/work_page.h"
@@ -15,13 +15,14 @@ using payments::FilterTerms; // lupdate takes a qualified return type for the fu
 
 namespace {
 
+constexpr int kEvidenceColumn = 6;
 constexpr std::int64_t kMinuteUs = 60'000'000;
 // The ages of sql/console/inbox/summary.sql, from the youngest on.
 constexpr std::array<std::int64_t, kAges + 1> kAgeUs{
     0, 5 * kMinuteUs, 30 * kMinuteUs, 120 * kMinuteUs, 1440 * kMinuteUs, 0};
 
 // Of sql/console/inbox/list.sql.
-enum ItemField : std::uint8_t { Id, OpenedUs, Weight, AsOfUs, Total, EngineAsks, IsAway, Json };
+enum ItemField : std::uint8_t { Id, OpenedUs, Weight, AsOfUs, Total, EngineAsks, IsAway, Json, FileSays, CanInquire };
 
 payments::DeskStanding standingOf(const Row& row)
 {
@@ -31,6 +32,15 @@ payments::DeskStanding standingOf(const Row& row)
 QVariant timeOrNothing(std::int64_t us)
 {
     return us == 0 ? QVariant() : QVariant(qint64{us});
+}
+
+QString evidenceText(const QString& code)
+{
+    return code == u"suggested" ? InboxSource::tr("Suggested match")
+           : code == u"listed"  ? InboxSource::tr("In a file")
+           : code == u"absent"  ? InboxSource::tr("Not in the file")
+           : code == u"similar" ? InboxSource::tr("Similar line")
+                                : InboxSource::tr("No file yet");
 }
 
 } // namespace
@@ -71,6 +81,14 @@ QVector<Column> inboxColumns()
     return columns;
 }
 
+QVector<Column> unknownColumns()
+{
+    QVector<Column> columns = inboxColumns();
+    columns.insert(kEvidenceColumn, {u"evidence"_s, InboxSource::tr("Evidence"), ColumnKind::Text, 124});
+    columns[3].dropOrder = 2; // the kind
+    return columns;
+}
+
 bool InboxSource::narrow(const Narrowed& to)
 {
     const bool isNew = m_narrowed != to;
@@ -82,8 +100,7 @@ bool InboxSource::narrow(const Narrowed& to)
 std::optional<ListQuery> InboxSource::narrowedList() const
 {
     ListQuery list(sql::console::inbox::list);
-    if (m_onlyUnknown)
-        list.where(u"unknown"_s, {});
+    list.where(u"unknown"_s, {});
     const std::int64_t now = session()->serverNowUs();
     if (const std::optional<Cause>& cause = m_narrowed.cause)
         list.where(u"cause"_s, {{u":cause_provider"_s, cause->provider},
@@ -114,6 +131,14 @@ std::optional<Query> InboxSource::idsQuery(int most) const
 
 void adjustInboxExport(TableExport& table)
 {
+    // Released exports have no evidence, so it comes last.
+    const qsizetype evidence = std::ranges::find(table.columns, u"evidence"_s, &Column::id) - table.columns.begin();
+    table.columns.move(evidence, table.columns.size() - 1);
+    table.cells = [shown = table.cells, evidence, count = table.columns.size()](const Row& row) {
+        QVariantList cells = shown(row).first(count);
+        cells.move(evidence, count - 1);
+        return cells;
+    };
     table.setColumn(u"last"_s, ColumnKind::Time, [](const Row& row) { return timeOrNothing(standingOf(row).askedUs); });
     table.setColumn(u"again"_s, ColumnKind::Time, [](const Row& row) {
         const payments::DeskStanding standing = standingOf(row);
@@ -172,8 +197,7 @@ RecordRow InboxSource::rowOf(const Row& row) const
     const auto text = [](const QString& value) { return value.isEmpty() ? QVariant() : QVariant(value); };
     const auto field = [&](QStringView name) { return text(item[name].toString()); };
     const std::int64_t now = session()->serverNowUs();
-    const bool isUnknown = item[u"status"] == u"Unknown"_s,
-               hasAmount = item[u"amount_minor"].isDouble() && item[u"exponent"].isDouble();
+    const bool hasAmount = item[u"amount_minor"].isDouble() && item[u"exponent"].isDouble();
     const Amount amount{item[u"amount_minor"].toInteger(), item[u"exponent"].toInt(), item[u"currency"].toString()};
     RecordRow record;
     record.id = item[u"record_id"].toString(row.text(Id));
@@ -184,18 +208,19 @@ RecordRow InboxSource::rowOf(const Row& row) const
                     hasAmount ? QVariant::fromValue(amount) : QVariant(),
                     hasAmount ? QVariant(amount.currency) : QVariant(),
                     recovery::itemKindText(item[u"kind"].toString()),
-                    item[u"kind"] == u"case"_s && field(u"reference").isNull() ? QVariant(record.id.section(u'/', 1))
-                                                                               : field(u"reference"),
-                    text(recovery::itemCauseText(item)),
+                    field(u"reference"),
+                    text(payments::reasonInShort(item[u"cause"].toString())),
+                    evidenceText(row.text(FileSays)),
                     timeOrNothing(details[u"deadline_us"].toInteger()),
                     text(payments::takerWords(standing.takenBy, standing.isTakerAway)),
                     text(roleName(details[u"role"].toString())),
                     field(u"provider"),
-                    isUnknown ? QVariant(payments::asksAgainWords(standing, now)) : QVariant(),
+                    payments::asksAgainWords(standing, now),
                     field(u"merchant"),
-                    isUnknown ? QVariant(qint64{standing.asked}) : QVariant(),
+                    qint64{standing.asked},
                     field(u"idempotency_key"),
-                    standing.askedUs == 0 ? QVariant() : QVariant(momentText(standing.askedUs, now))};
+                    standing.askedUs == 0 ? QVariant() : QVariant(momentText(standing.askedUs, now)),
+                    row.boolean(CanInquire)};
     record.pending = details[u"request_id"].isString();
     return record;
 }

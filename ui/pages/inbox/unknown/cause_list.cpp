@@ -1,5 +1,5 @@
 // Rows whose sums stand right, as in the table below them.
-#include "ui/pages/inbox/cause_list.h"
+#include "ui/pages/inbox/unknown/cause_list.h"
 
 #include "ui/records/payments/payment_words.h"
 #include "ui/toolkit/lists/record_pane.h"

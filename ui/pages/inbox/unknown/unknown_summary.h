@@ -34,7 +34,7 @@ struct InboxSummary {
     friend bool operator==(const InboxSummary&, const InboxSummary&) = default;
 };
 
-Query summaryQuery(bool onlyUnknown);
+Query summaryQuery();
 InboxSummary summaryOf(const Answer& answer);
 
 } // namespace tekil::ui::inbox

@@ -2,7 +2,7 @@
 // time.
 #pragma once
 
-#include "ui/pages/inbox/inbox_summary.h"
+#include "ui/pages/inbox/unknown/unknown_summary.h"
 
 #include <QWidget>
 

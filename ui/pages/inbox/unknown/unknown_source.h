@@ -1,7 +1,7 @@
-// Gives the keyset model its pages of inbox items: all, or those of one cause, one age and a filter.
+// Gives the keyset model its pages of Unknown operations: all, or those of one cause, one age and a filter.
 #pragma once
 
-#include "ui/pages/inbox/inbox_summary.h"
+#include "ui/pages/inbox/unknown/unknown_summary.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/db/list_source.h"
@@ -16,14 +16,12 @@ inline const QString kByTime = QStringLiteral("created"), kByAmount = QStringLit
                      kByRisk = QStringLiteral("risk"), kByDeadline = QStringLiteral("deadline");
 
 payments::FilterTerms inboxTerms(); // each has its fragments in sql/console/inbox/list.sql
-QVector<Column> inboxColumns();
+QVector<Column> inboxColumns(); // that every export of waiting work has
+QVector<Column> unknownColumns();
 void adjustInboxExport(TableExport& table);
 
-// A row's id is its record's if it is an operation, and otherwise "kind/id".
-inline bool isRecordId(const QString& rowId)
-{
-    return !rowId.contains(u'/');
-}
+// A row has one more cell than columns: whether its provider has a status inquiry.
+inline constexpr int kCanInquireCell = 16;
 
 // What the list shows, what is counted and what an act on all of it takes.
 struct Narrowed {
@@ -37,7 +35,7 @@ struct Narrowed {
 class InboxSource : public ListSource {
     Q_OBJECT
 public:
-    InboxSource(Session* session, bool onlyUnknown) : ListSource(session), m_onlyUnknown(onlyUnknown) {}
+    using ListSource::ListSource;
 
     bool narrow(const Narrowed& to); // whether that is something new
     // The oldest that the narrowed list holds; nothing where its words cannot be read any more.
@@ -51,7 +49,6 @@ private:
 
     std::optional<ListQuery> narrowedList() const;
 
-    bool m_onlyUnknown;
     Narrowed m_narrowed;
 };
 

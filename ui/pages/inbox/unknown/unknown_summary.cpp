@@ -1,4 +1,4 @@
-#include "ui/pages/inbox/inbox_summary.h"
+#include "ui/pages/inbox/unknown/unknown_summary.h"
 
 #include "sql_console.h"
 #include "ui/toolkit/db/list_query.h"
@@ -42,10 +42,9 @@ QString Cause::key() const
     return provider + u'/' + reason + u'/' + QString::number(firstUs);
 }
 
-Query summaryQuery(bool onlyUnknown)
+Query summaryQuery()
 {
-    return kept({statement(sql::console::inbox::summary, {{u":only_unknown"_s, onlyUnknown ? u"t"_s : u"f"_s}})})
-        .front();
+    return kept({statement(sql::console::inbox::summary, {{u":only_unknown"_s, u"t"_s}})}).front();
 }
 
 InboxSummary summaryOf(const Answer& answer)

@@ -1,2 +1,0 @@
--- How many items wait.
-select count(*) from console.inbox

@@ -1,0 +1,21 @@
+// The inbox's filter: the field terms of the payment filter, and any number of words that search what the rows say.
+#pragma once
+
+#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/lists/filter_syntax.h"
+
+namespace tekil::ui::inbox {
+
+inline const QString kOnlyCases = QStringLiteral("kind:case"), kOnlyMessages = QStringLiteral("kind:message"),
+                     kResolved = QStringLiteral("state:resolved");
+
+FilterSyntax problemSyntax();
+// `labels` are those of the items that wait; see wordingOf. False if the filter is not valid.
+bool applyProblemFilter(ListQuery& list, const QString& filter, const QStringList& labels, std::int64_t nowUs);
+bool hasWords(const QString& filter);
+QString withoutKind(const QString& filter); // for the statements that list only cases or only messages
+
+// Moves the saved views of the former lists of cases and parked messages to the inbox.
+void adoptSavedViews(const QString& login);
+
+} // namespace tekil::ui::inbox

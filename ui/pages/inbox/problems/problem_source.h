@@ -1,0 +1,44 @@
+// Reads the pages of the inbox: the problems that wait or, with the filter state:resolved, the resolved cases.
+#pragma once
+
+#include "ui/pages/inbox/problems/case_source.h"
+#include "ui/pages/inbox/problems/problem.h"
+
+namespace tekil::ui::inbox {
+
+enum class Scope : std::uint8_t { Mine, Others, All };
+
+struct ProblemCounts {
+    int mine = 0, others = 0;
+    friend bool operator==(const ProblemCounts&, const ProblemCounts&) = default;
+};
+
+// A row is one card. Its first cell is its text, and these follow.
+enum ProblemCell : std::uint8_t { kProblemCell = 1, kOwnerCell, kUrgencyCell };
+QVector<Column> problemColumns();
+
+class ProblemSource : public ListSource {
+    Q_OBJECT
+public:
+    using ListSource::ListSource;
+
+    void setScope(Scope scope) { m_scope = scope; }
+    std::optional<Query> countsQuery(const QString& filter) const;
+    static ProblemCounts countsOf(const Rows& rows);
+    // Notes which kinds of item wait, for the search. True if that has changed.
+    bool takeLabels(const Rows& rows);
+    // Gives an export the columns of its kind: cases and parked messages have their own.
+    void adjustExport(TableExport& table, const PageQuery& query);
+
+private:
+    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override;
+    RecordRow rowOf(const Row& row) const override;
+    std::optional<RecordTotal> totalOf(const PageRequest& request, const Page& page,
+                                       const Answer& answer) const override;
+    std::optional<Query> problemsQuery(const PageRequest& request, Scope scope, bool withDetails) const;
+
+    Scope m_scope = Scope::Mine;
+    QStringList m_labels;
+};
+
+} // namespace tekil::ui::inbox
