@@ -142,7 +142,7 @@ BulkItems bulkItemsOf(const QJsonArray& items)
             minor += item[u"amountMinor"_s].toInteger();
             ++count;
         }
-        const int rank = isContrary(item) || isOptional ? 0 : isIncluded ? 1 : 2;
+        const int rank = isContrary(item) || isOptional ? 0 : state == u"skipped" ? 1 : isIncluded ? 2 : 3;
         SnapshotRecord record = itemRecord(item);
         ranked.emplace_back(rank, item[u"invoice"_s].toString() + record.id, record);
     }

@@ -554,7 +554,7 @@ private Q_SLOTS:
         const actions::BulkView* bulk = detail->bulkView();
         QTRY_COMPARE_WITH_TIMEOUT(bulk->summary(), u"Included despite contrary evidence, and listed first: 1."_s,
                                   kWait);
-        QCOMPARE(detail->sentence(), u"Mark 4 payments as not charged by bank, 4,739.90 TRY in total."_s);
+        QCOMPARE(detail->sentence(), u"Mark 4 payments as not executed by bank, 4,739.90 TRY in total."_s);
         const RecordModel* items = bulk->table()->model();
         QCOMPARE(items->raw(0, items->columnOf(u"remark"_s)).toString(),
                  u"The provider reported it as pending (reference ch_3)."_s);
