@@ -117,6 +117,7 @@ private Q_SLOTS:
 
         m_window = m_console->signInAt(u"handover"_s, u"support1"_s);
         QTRY_VERIFY_WITH_TIMEOUT(page()->summary()->plainText().endsWith(u": Hidden for your role."_s), kWait);
+        page()->showFiltered(u"notes"_s);
         QTRY_VERIFY_WITH_TIMEOUT(rows().contains(u"invoice 1, Hidden for your role."_s), kWait);
         QVERIFY(!page()->acts()->button(u"note"_s)->isEnabled());
     }

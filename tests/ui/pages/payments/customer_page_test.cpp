@@ -195,7 +195,7 @@ private Q_SLOTS:
             kWait);
         QCOMPARE(m_window->page(), page());
         QVERIFY(!textsUnder(page()).contains(u"20418"_s));
-        for (const auto& [row, target] : {std::pair(6, u"reconciliation"_s), {5, u"record"_s}, {4, u"record"_s}}) {
+        for (const auto& [row, target] : {std::pair(6, u"inbox"_s), {5, u"record"_s}, {4, u"record"_s}}) {
             m_window->showPage(u"customers"_s);
             page()->table()->select(page()->model()->recordId(row));
             QTest::keyClick(page()->table()->mainView(), Qt::Key_Return);

@@ -318,11 +318,12 @@ private Q_SLOTS:
         sql("update tekil.withdrawal set provider_reference = 'po-W1'");
         m_console->settlement().file("friday.csv", {{"withdrawal", id, "po-W1", -12'000}});
         QCOMPARE(sql("select withdrawal_reference from console.settlement_exception where is_open"), "W1");
-        m_console->openReconciliation()->open(u"case/1"_s);
+        m_console->openInbox(u"finance1"_s, {})->open(u"case/1"_s);
         settle();
         const auto* detail = m_console->window()->findChild<reconciliation::CaseDetail*>();
         QVERIFY2(textsUnder(detail).contains(u"withdrawal W1 · shop"_s), qPrintable(textsUnder(detail)));
-        QVERIFY(detail->acts()->button(u"resolve_paid"_s)->isVisible());
+        QCOMPARE(detail->acts()->primary(), u"resolve"_s);
+        QVERIFY(detail->acts()->isOffered(u"resolve_paid"_s));
         detail->acts()->button(u"payment"_s)->click();
         settle();
         recordIn(m_console->window())->findChild<CountTabs*>()->setCurrentIndex(1); // Summary
