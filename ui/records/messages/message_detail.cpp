@@ -9,6 +9,7 @@
 #include "ui/toolkit/widgets/text/format.h"
 #include "ui/toolkit/widgets/text/moment.h"
 
+#include <QBoxLayout>
 #include <QPlainTextEdit>
 #include <QUuid>
 

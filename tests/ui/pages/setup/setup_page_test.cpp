@@ -34,8 +34,9 @@ class SetupPageTest : public ConsoleTest {
     // A button of the list, the entry's primary button, or an entry of its menu.
     static void choose(const setup::SetupPanel* panel, const QString& name)
     {
-        Button* button = panel->acts()->button(name);
-        if (button || (button = panel->detail()->findChild<Button*>(name)))
+        if (Button* button = panel->acts()->button(name))
+            return click(button);
+        if (auto* button = panel->detail()->findChild<Button*>(name))
             return click(button);
         const Button* more = panel->detail()->acts()->button(u"more"_s);
         QVERIFY(more->isVisible() && more->isEnabled());

@@ -14,7 +14,7 @@ struct ProblemCounts {
 };
 
 // A row is one card. Its first cell is its text, and these follow.
-enum ProblemCell : std::uint8_t { kProblemCell = 1, kOwnerCell, kUrgencyCell };
+constexpr int kProblemCell = 1, kOwnerCell = 2, kUrgencyCell = 3;
 QVector<Column> problemColumns();
 
 class ProblemSource : public ListSource {
