@@ -232,9 +232,13 @@ private Q_SLOTS:
         hooks.drain();
         const bool wasCalled = hooks.sendUntil([&] { return arrived.load(); });
         hooks.set(receiver.url());
+        // The new URL makes the delivery due at once. Its second attempt must not overtake the 410.
+        hooks.sql("update tekil.webhook_delivery set next_at = now() + interval '1 hour'");
         moved = true;
         moved.notify_all();
-        QVERIFY(wasCalled && hooks.sendAll());
+        QVERIFY(wasCalled && hooks.sendUntilAttempts(1));
+        hooks.makeDue();
+        QVERIFY(hooks.sendAll());
         QCOMPARE(hooks.timeline(), "payment.completed 1 failed 410, payment.completed 2 delivered 200");
     }
 
