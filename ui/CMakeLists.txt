@@ -46,9 +46,9 @@ add_custom_command(
   DEPENDS "${resources}/tekil.qrc" ${qms} ${help}
   VERBATIM)
 target_sources(tekil_shell PRIVATE "${resources}/qrc_tekil.cpp")
+set(read_texts Qt6::lupdate -silent -no-obsolete -locations none -tr-function-alias QT_TRANSLATE_NOOP+=TRANSLATED
+  "${CMAKE_CURRENT_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/core/base/reason_catalog.h" -I "${CMAKE_SOURCE_DIR}" -source-language en)
 add_custom_target(translations
-  COMMAND Qt6::lupdate -silent -no-obsolete -locations none "${CMAKE_CURRENT_SOURCE_DIR}" -I "${CMAKE_SOURCE_DIR}"
-          -source-language en -target-language tr -ts "${translations}/tekil_tr.ts"
-  COMMAND Qt6::lupdate -silent -no-obsolete -locations none "${CMAKE_CURRENT_SOURCE_DIR}" -I "${CMAKE_SOURCE_DIR}"
-          -source-language en -target-language en -pluralonly -ts "${translations}/tekil_en.ts"
+  COMMAND ${read_texts} -target-language tr -ts "${translations}/tekil_tr.ts"
+  COMMAND ${read_texts} -target-language en -pluralonly -ts "${translations}/tekil_en.ts"
   COMMENT "Reading the window's texts")

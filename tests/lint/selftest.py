@@ -13,8 +13,6 @@ tekil_room(tekil_payments core/payments tekil_db tekil_http)
 UI = "tekil_room(tekil_widgets ui/widgets tekil_base)\ntekil_room(tekil_shell ui/shell tekil_widgets)\n"
 BEASTS = {"core/http/b%d.cpp" % i: "#include <boost/beast/http.hpp>\n" for i in range(7)}
 
-CATALOG = "core/reconciliation/readers/common/reason_catalog.h"
-SENTENCES = "ui/records/files/reason_sentences.cpp"
 TURKISH = "resources/translations/tekil_tr.ts"
 MESSAGE = "<TS><message><source>%s</source><translation%s>%s</translation></message></TS>"
 LEDGER, BOOKS = "sql/routines/ledger/a.sql", "sql/routines/books/b.sql"
@@ -65,9 +63,6 @@ BREACHES = [
     ("paths", "paths", {"README.md": "See core/base/nowhere.h.\n"}),
     ("paths", "paths", {"core/db/a.cpp": "// As ui/shell/nowhere says.\n"}),
     ("paths", "paths", {"core/db/README.md": "`nowhere.h` waits.\n"}),
-    ("wording", "reason-codes", {CATALOG: '{"file_empty", "the file is empty"},\n'}),
-    ("wording", "reason-codes", {CATALOG: '{"at_line", "line %1: %2"},\n',
-                                 SENTENCES: '{"at_line", QT_TRANSLATE_NOOP("Reasons", "Line %1")},\n'}),
     ("wording", "translation", {TURKISH: MESSAGE % ("Save", ' type="unfinished"', "")}),
     ("wording", "translation", {TURKISH: MESSAGE % ("Save %1", "", "Kaydet")}),
     ("wording", "glossary", {TURKISH: MESSAGE % ("Give back", "", "Bırak")}),

@@ -1,13 +1,10 @@
-"""Every console string is translated and uses the glossary's terms, and every settlement code has a sentence."""
+"""Every console string is translated and uses the glossary's terms."""
 import re
 from xml.etree import ElementTree
 
-from tree import exists, finish, line_of, read
+from tree import exists, finish, read
 
-CATALOG = "core/reconciliation/readers/common/reason_catalog.h"
-SENTENCES = "ui/records/files/reason_sentences.cpp"
 TURKISH = "resources/translations/tekil_tr.ts"
-ENTRY = re.compile(r'\{"(\w+)",\s*(?:QT_TRANSLATE_NOOP\(\s*"Reasons",\s*)?((?:"(?:\\.|[^"\\])*"\s*)+)')
 # Phrases that docs/glossary.md has a standard term for, and that have no other use in the console.
 RETIRED = re.compile(r"\b(give[ns]? back|gave back|hand(ed)? over|take(n| it)? back|kept aside"
                      r"|deciders?|two people|dual approval|the books"
@@ -16,22 +13,6 @@ RETIRED = re.compile(r"\b(give[ns]? back|gave back|hand(ed)? over|take(n| it)? b
 
 def placeholders(text: str) -> set:
     return set(re.findall(r"%L?[1-9]", text))
-
-
-def entries(path: str) -> dict:
-    return {match[1]: match for match in ENTRY.finditer(read(path))} if exists(path) else {}
-
-
-def code_problems() -> list:
-    problems = []
-    sentences = entries(SENTENCES)
-    for code, entry in entries(CATALOG).items():
-        place = (CATALOG, line_of(entry.string, entry.start()), "reason-codes")
-        if code not in sentences:
-            problems.append((*place, "%s has no sentence in %s" % (code, SENTENCES)))
-        elif placeholders(sentences[code][2]) != placeholders(entry[2]):
-            problems.append((*place, "the console's sentence for %s has other arguments" % code))
-    return problems
 
 
 def text_problems() -> list:
@@ -48,4 +29,4 @@ def text_problems() -> list:
     return problems
 
 
-finish(code_problems() + text_problems())
+finish(text_problems())

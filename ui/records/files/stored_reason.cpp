@@ -1,13 +1,15 @@
 #include "ui/records/files/stored_reason.h"
 
+#include "core/base/reason_catalog.h"
 #include "ui/records/files/file_words.h"
-#include "ui/records/files/reason_sentences.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
 #include <QStringList>
 
+#include <QCoreApplication>
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -16,6 +18,18 @@ namespace tekil::ui::reconciliation {
 using namespace Qt::Literals::StringLiterals;
 
 namespace {
+
+// Empty for an unknown code.
+QString reasonSentence(const QString& code)
+{
+    using tekil::reconciliation::kReasonCatalog, tekil::reconciliation::ReasonEntry;
+    const auto* entry = std::ranges::find(kReasonCatalog, code.toStdString(), &ReasonEntry::code);
+    if (entry == kReasonCatalog.end())
+        return {};
+    const std::string source(entry->console ? entry->console : entry->english);
+    const QString text = QCoreApplication::translate("Reasons", source.c_str());
+    return entry->keepsCase ? text : QString(text.left(1).toUpper() + text.mid(1));
+}
 
 std::optional<QString> translate(const QJsonObject& reason)
 {

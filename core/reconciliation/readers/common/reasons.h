@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/base/reason.h"
+#include "core/base/reason_catalog.h"
 #include "core/base/result.h"
-#include "core/reconciliation/readers/common/reason_catalog.h"
 
 #include <algorithm>
 #include <concepts>
