@@ -7,12 +7,14 @@
 #include "ui/records/actions/setup_text.h"
 #include "ui/records/cases/case_kinds.h"
 #include "ui/toolkit/texts/act_words.h"
+#include "ui/toolkit/widgets/text/code_text.h"
 #include "ui/toolkit/widgets/text/format.h"
 #include "ui/toolkit/widgets/text/metric_text.h"
 #include "ui/toolkit/widgets/text/moment.h"
 
 #include <QCoreApplication>
 #include <QLocale>
+#include <array>
 
 namespace tekil::ui::actions {
 
@@ -151,6 +153,14 @@ QString actOn(const RequestHead& head)
     if (QString summary = actionKind(head.kind).text(facts).summary; !summary.isEmpty())
         return summary;
     return kindWord(head.kind) + u", "_s + (head.amount ? facts.money + u", "_s : QString()) + facts.object;
+}
+
+QString decidedText(const QString& decision)
+{
+    return decision == u"approve"     ? Words::tr("You approved the request.")
+           : decision == u"reject"    ? Words::tr("You rejected the request.")
+           : decision == u"send_back" ? Words::tr("You sent the request back.")
+                                      : Words::tr("You withdrew the request.");
 }
 
 QString decisionWords(const QString& decision, const RequestHead& head)
@@ -319,73 +329,42 @@ QString otherLine(const RequestHead& other)
 
 QString reasonWord(const QString& code)
 {
-    if (code == u"customer_request"_s)
-        return Words::tr("Requested by customer");
-    if (code == u"merchant_request"_s)
-        return Words::tr("Requested by merchant");
-    if (code == u"above_threshold"_s)
-        return Words::tr("Above the merchant's threshold");
-    if (code == u"daily_limit"_s)
-        return Words::tr("Exceeds the merchant's daily limit");
-    if (code == u"order_fulfilled"_s)
-        return Words::tr("Order fulfilled");
-    if (code == u"order_canceled"_s)
-        return Words::tr("Order canceled");
-    if (code == u"duplicate"_s)
-        return Words::tr("Duplicate payment");
-    if (code == u"wrong_amount"_s)
-        return Words::tr("Incorrect amount");
-    if (code == u"fraud"_s)
-        return Words::tr("Fraudulent");
-    if (code == u"provider_answer"_s)
-        return Words::tr("Outcome confirmed by provider");
-    if (code == u"charged_in_error"_s)
-        return Words::tr("Charged in error by the provider");
-    if (code == u"report_wrong"_s)
-        return Words::tr("Provider's report is wrong");
-    if (code == u"in_statement"_s)
-        return Words::tr("Listed in the provider's statement");
-    if (code == u"customer_proof"_s)
-        return Words::tr("Listed in the customer's bank statement");
-    if (code == u"not_in_statement"_s)
-        return Words::tr("Missing from the provider's complete statement");
-    if (code == u"never_arrived"_s)
-        return Words::tr("Request never reached the provider");
-    if (code == u"suggested"_s)
-        return Words::tr("Confirms Tekil's suggestion");
-    if (code == u"proved"_s)
-        return Words::tr("File validated and reviewed");
-    if (code == u"investigated"_s)
-        return Words::tr("Investigated");
-    if (code == u"file_wrong"_s)
-        return Words::tr("Wrong file");
-    if (code == u"file_misread"_s)
-        return Words::tr("File was read incorrectly");
-    if (code == u"owner_found"_s)
-        return Words::tr("Owner identified");
-    if (code == u"opening_balance"_s)
-        return Words::tr("Opening balance");
-    if (code == u"remainder"_s)
-        return Words::tr("Remainder that no report will settle");
-    if (code == u"owner_not_found"_s)
-        return Words::tr("No owner can be found");
-    if (code == u"provider_notice"_s)
-        return Words::tr("Notice from the provider");
-    if (code == u"setup"_s)
-        return Words::tr("Setup change");
-    if (code == u"reviewed"_s)
-        return Words::tr("Checklist reviewed");
-    if (code == u"policy"_s)
-        return Words::tr("Policy change");
-    if (code == u"left"_s)
-        return Words::tr("Operator left or is on leave");
-    if (code == u"duties"_s)
-        return Words::tr("Change of duties");
-    if (code == u"suspicion"_s)
-        return Words::tr("Login may be compromised");
-    if (code == u"other"_s)
-        return Words::tr("Other");
-    return code;
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"customer_request", QT_TRANSLATE_NOOP("ActionWords", "Requested by customer")},
+        {"merchant_request", QT_TRANSLATE_NOOP("ActionWords", "Requested by merchant")},
+        {"above_threshold", QT_TRANSLATE_NOOP("ActionWords", "Above the merchant's threshold")},
+        {"daily_limit", QT_TRANSLATE_NOOP("ActionWords", "Exceeds the merchant's daily limit")},
+        {"order_fulfilled", QT_TRANSLATE_NOOP("ActionWords", "Order fulfilled")},
+        {"order_canceled", QT_TRANSLATE_NOOP("ActionWords", "Order canceled")},
+        {"duplicate", QT_TRANSLATE_NOOP("ActionWords", "Duplicate payment")},
+        {"wrong_amount", QT_TRANSLATE_NOOP("ActionWords", "Incorrect amount")},
+        {"fraud", QT_TRANSLATE_NOOP("ActionWords", "Fraudulent")},
+        {"provider_answer", QT_TRANSLATE_NOOP("ActionWords", "Outcome confirmed by provider")},
+        {"charged_in_error", QT_TRANSLATE_NOOP("ActionWords", "Charged in error by the provider")},
+        {"report_wrong", QT_TRANSLATE_NOOP("ActionWords", "Provider's report is wrong")},
+        {"in_statement", QT_TRANSLATE_NOOP("ActionWords", "Listed in the provider's statement")},
+        {"customer_proof", QT_TRANSLATE_NOOP("ActionWords", "Listed in the customer's bank statement")},
+        {"not_in_statement", QT_TRANSLATE_NOOP("ActionWords", "Missing from the provider's complete statement")},
+        {"never_arrived", QT_TRANSLATE_NOOP("ActionWords", "Request never reached the provider")},
+        {"suggested", QT_TRANSLATE_NOOP("ActionWords", "Confirms Tekil's suggestion")},
+        {"proved", QT_TRANSLATE_NOOP("ActionWords", "File validated and reviewed")},
+        {"investigated", QT_TRANSLATE_NOOP("ActionWords", "Investigated")},
+        {"file_wrong", QT_TRANSLATE_NOOP("ActionWords", "Wrong file")},
+        {"file_misread", QT_TRANSLATE_NOOP("ActionWords", "File was read incorrectly")},
+        {"owner_found", QT_TRANSLATE_NOOP("ActionWords", "Owner identified")},
+        {"opening_balance", QT_TRANSLATE_NOOP("ActionWords", "Opening balance")},
+        {"remainder", QT_TRANSLATE_NOOP("ActionWords", "Remainder that no report will settle")},
+        {"owner_not_found", QT_TRANSLATE_NOOP("ActionWords", "No owner can be found")},
+        {"provider_notice", QT_TRANSLATE_NOOP("ActionWords", "Notice from the provider")},
+        {"setup", QT_TRANSLATE_NOOP("ActionWords", "Setup change")},
+        {"reviewed", QT_TRANSLATE_NOOP("ActionWords", "Checklist reviewed")},
+        {"policy", QT_TRANSLATE_NOOP("ActionWords", "Policy change")},
+        {"left", QT_TRANSLATE_NOOP("ActionWords", "Operator left or is on leave")},
+        {"duties", QT_TRANSLATE_NOOP("ActionWords", "Change of duties")},
+        {"suspicion", QT_TRANSLATE_NOOP("ActionWords", "Login may be compromised")},
+        {"other", QT_TRANSLATE_NOOP("ActionWords", "Other")},
+    });
+    return textOfCode("ActionWords", kTexts, code).value_or(code);
 }
 
 QString entryKindWord(const QString& kind)
@@ -427,16 +406,16 @@ QString evidenceWord(const QString& kind)
 QString eventWords(const RequestEvent& event)
 {
     const QString& what = event.what;
-    if (what == u"requested"_s || what == u"pending"_s)
-        return Words::tr("requested");
-    if (what == u"approve"_s)
-        return Words::tr("approved");
-    if (what == u"reject"_s)
-        return Words::tr("rejected");
-    if (what == u"send_back"_s)
-        return Words::tr("sent back");
-    if (what == u"note"_s)
-        return Words::tr("added a note");
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"requested", QT_TRANSLATE_NOOP("ActionWords", "requested")},
+        {"pending", QT_TRANSLATE_NOOP("ActionWords", "requested")},
+        {"approve", QT_TRANSLATE_NOOP("ActionWords", "approved")},
+        {"reject", QT_TRANSLATE_NOOP("ActionWords", "rejected")},
+        {"send_back", QT_TRANSLATE_NOOP("ActionWords", "sent back")},
+        {"note", QT_TRANSLATE_NOOP("ActionWords", "added a note")},
+    });
+    if (const auto text = textOfCode("ActionWords", kTexts, what))
+        return *text;
     if (what.startsWith(u"earlier_"))
         return what.endsWith(u"reject") ? Words::tr("rejected an earlier request")
                                         : Words::tr("sent back an earlier request");
@@ -472,95 +451,124 @@ QString approversText(const QJsonObject& preview)
 
 QString warningWords(const QString& code)
 {
-    if (code == u"send_under_way"_s)
-        return Words::tr("A call to the provider may still be in flight. You can approve now; execution waits until "
-                         "the send deadline has passed.");
-    if (code == u"hold_is_no_charge"_s)
-        return Words::tr(
-            "This payment only asked for a hold. Mark it as charged only if the provider has captured it.");
-    if (code == u"provider_has_it"_s || code == u"provider_lacks_it"_s)
-        return Words::tr("The provider's own evidence contradicts this request.");
-    if (code == u"match_suggested"_s)
-        return Words::tr("This charge may belong to a payment. Accept or reject the suggested match first.");
-    if (code == u"similar_operation"_s)
-        return Words::tr("This line may belong to an operation of the same amount. Check that first.");
-    if (code == u"possibly_refunded"_s)
-        return Words::tr("This payment may already be refunded at the provider. Check there first.");
-    if (code == u"refund_stays_due"_s)
-        return Words::tr("The customer is owed this charge, and posting does not refund it. The case stays listed "
-                         "until it is refunded.");
-    if (code == u"closes_unrefunded"_s)
-        return Words::tr("This charge has not been refunded, and a closed case cannot be refunded here. If there was "
-                         "no such charge, use the reason “Provider's report is wrong”.");
-    if (code == u"payment_returned_too"_s)
-        return Words::tr(
-            "The payment itself has a refund or chargeback. Confirm that it was not meant for this charge.");
-    if (code == u"charge_not_named"_s)
-        return Words::tr(
-            "This provider's refund call names the payment, not the charge. Confirm that it holds both charges.");
-    if (code == u"extra_charge_due"_s)
-        return Words::tr(
-            "This payment was charged twice. To return only the second charge, refund it from its case instead.");
-    if (code == u"similar_movement"_s)
-        return Words::tr(
-            "This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.");
-    if (code == u"report_retracted"_s)
-        return Words::tr("A later report from the provider agrees with Tekil again. Confirm which one is current.");
-    if (code == u"other_reference"_s)
-        return Words::tr(
-            "The report has another provider reference than the payment. Confirm that it concerns this charge.");
-    if (code == u"taken_twice"_s)
-        return Words::tr(
-            "This payment already has a refund, chargeback or decline. Confirm that this is a separate movement.");
-    if (code == u"paid_twice"_s)
-        return Words::tr("Its invoice or reference has been used again since, so it may now be paid twice.");
-    if (code == u"completes_payment"_s)
-        return Words::tr("The payment is corrected to Completed, and its charge can no longer be refunded here.");
-    if (code == u"opens_suspense_case"_s)
-        return Words::tr("This opens a new suspense case. To end one, use its action Move from suspense.");
-    if (code == u"uses_suspense"_s)
-        return Words::tr("Suspense is used because the account is unknown or closed.");
-    if (code == u"overlap_not_recorded"_s)
-        return Words::tr(
-            "A later file from before the upgrade may repeat these lines. Void and import that one again too.");
-    if (code == u"payouts_matched_again"_s)
-        return Words::tr(
-            "Payouts of other files are matched again afterwards, and posted if their deposits still fit.");
-    if (code == u"lines_posted_afterwards"_s)
-        return Words::tr("Other files replace some of these lines. Their postings follow, and are not shown here.");
-    if (code == u"fetch_again"_s)
-        return Words::tr("These rows were fetched. They return only if you fetch their days again.");
-    if (code == u"creates_debt"_s)
-        return Words::tr("The account has too little. It will owe the rest, and its next credits pay that first.");
-    if (code == u"booked_separately"_s)
-        return Words::tr("The amount of this payment's disputes is posted from a case, with its own approval.");
-    if (code == u"requester_knows_password"_s)
-        return Words::tr(
-            "The requester knows this password and could sign in with it. Confirm with the operator first.");
-    if (code == u"requester_knows_approver_password"_s)
-        return Words::tr("The requester knows this finance operator's password and could approve requests with it. "
-                         "Confirm with the operator first.");
-    if (code == u"closes_collection_account"_s)
-        return Words::tr("This is a merchant's collection account. If the merchant is enabled again, its payments in "
-                         "this currency go to the suspense account.");
-    if (code == u"other_merchants_account"_s)
-        return Words::tr("This is another merchant's account or wallet. Both will be able to spend its money.");
-    if (code == u"shared_account"_s)
-        return Words::tr("Another merchant can debit this account too.");
-    if (code == u"other_merchants_provider"_s)
-        return Words::tr("Another merchant uses this provider. Both will charge through the same provider account.");
-    if (code == u"ends_shared_use"_s)
-        return Words::tr("Every merchant may use this provider now. Afterwards, the others need a grant.");
-    if (code == u"wallet_has_balance"_s)
-        return Words::tr("This customer's wallet has a balance. Afterwards, only its account number identifies it.");
-    if (code == u"few_deciders"_s)
-        return Words::tr("Fewer than two finance approvers will remain.");
-    if (code == u"unproved"_s)
-        return Words::tr("The file has no control totals to check.");
-    if (code == u"insufficient"_s)
-        return Words::tr(
-            "The source account has insufficient funds. The request fails unless the account is funded first.");
-    return code;
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"send_under_way",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "A call to the provider may still be in flight. You can approve now; execution waits until "
+                           "the send deadline has passed.")},
+        {"hold_is_no_charge",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "This payment only asked for a hold. Mark it as charged only if the provider has captured it.")},
+        {"provider_has_it", QT_TRANSLATE_NOOP("ActionWords", "The provider's own evidence contradicts this request.")},
+        {"provider_lacks_it",
+         QT_TRANSLATE_NOOP("ActionWords", "The provider's own evidence contradicts this request.")},
+        {"match_suggested",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "This charge may belong to a payment. Accept or reject the suggested match first.")},
+        {"similar_operation",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "This line may belong to an operation of the same amount. Check that first.")},
+        {"possibly_refunded",
+         QT_TRANSLATE_NOOP("ActionWords", "This payment may already be refunded at the provider. Check there first.")},
+        {"refund_stays_due",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "The customer is owed this charge, and posting does not refund it. The case stays listed "
+                           "until it is refunded.")},
+        {"closes_unrefunded",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "This charge has not been refunded, and a closed case cannot be refunded here. If there was "
+                           "no such charge, use the reason “Provider's report is wrong”.")},
+        {"payment_returned_too",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "The payment itself has a refund or chargeback. Confirm that it was not meant for this charge.")},
+        {"charge_not_named",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "This provider's refund call names the payment, not the charge. Confirm that it holds both charges.")},
+        {"extra_charge_due",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "This payment was charged twice. To return only the second charge, refund it from its case instead.")},
+        {"similar_movement",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.")},
+        {"report_retracted",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "A later report from the provider agrees with Tekil again. Confirm which one is current.")},
+        {"other_reference",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "The report has another provider reference than the payment. Confirm that it concerns this charge.")},
+        {"taken_twice",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "This payment already has a refund, chargeback or decline. Confirm that this is a separate movement.")},
+        {"paid_twice",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "Its invoice or reference has been used again since, so it may now be paid twice.")},
+        {"completes_payment",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "The payment is corrected to Completed, and its charge can no longer be refunded here.")},
+        {"opens_suspense_case",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "This opens a new suspense case. To end one, use its action Move from suspense.")},
+        {"uses_suspense",
+         QT_TRANSLATE_NOOP("ActionWords", "Suspense is used because the account is unknown or closed.")},
+        {"overlap_not_recorded",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "A later file from before the upgrade may repeat these lines. Void and import that one again too.")},
+        {"payouts_matched_again",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "Payouts of other files are matched again afterwards, and posted if their deposits still fit.")},
+        {"lines_posted_afterwards",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "Other files replace some of these lines. Their postings follow, and are not shown here.")},
+        {"fetch_again",
+         QT_TRANSLATE_NOOP("ActionWords", "These rows were fetched. They return only if you fetch their days again.")},
+        {"creates_debt",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "The account has too little. It will owe the rest, and its next credits pay that first.")},
+        {"booked_separately",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "The amount of this payment's disputes is posted from a case, with its own approval.")},
+        {"requester_knows_password",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "The requester knows this password and could sign in with it. Confirm with the operator first.")},
+        {"requester_knows_approver_password",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "The requester knows this finance operator's password and could approve requests with it. "
+                           "Confirm with the operator first.")},
+        {"closes_collection_account",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "This is a merchant's collection account. If the merchant is enabled again, its payments in "
+                           "this currency go to the suspense account.")},
+        {"other_merchants_account",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "This is another merchant's account or wallet. Both will be able to spend its money.")},
+        {"shared_account", QT_TRANSLATE_NOOP("ActionWords", "Another merchant can debit this account too.")},
+        {"other_merchants_provider",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "Another merchant uses this provider. Both will charge through the same provider account.")},
+        {"ends_shared_use",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "Every merchant may use this provider now. Afterwards, the others need a grant.")},
+        {"wallet_has_balance",
+         QT_TRANSLATE_NOOP("ActionWords",
+                           "This customer's wallet has a balance. Afterwards, only its account number identifies it.")},
+        {"few_deciders", QT_TRANSLATE_NOOP("ActionWords", "Fewer than two finance approvers will remain.")},
+        {"unproved", QT_TRANSLATE_NOOP("ActionWords", "The file has no control totals to check.")},
+        {"insufficient",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "The source account has insufficient funds. The request fails unless the account is funded first.")},
+    });
+    return textOfCode("ActionWords", kTexts, code).value_or(code);
 }
 
 QVector<Mark> marksOf(const RequestRecord& record)

@@ -18,6 +18,7 @@ bool isBulk(const QString& kind);
 bool isAboutCase(const RequestHead& head);   // its object is a case's number
 QString actOn(const RequestHead& head);      // "reversal of 1,250.00 TRY, invoice 45733"
 QString decisionWords(const QString& decision, const RequestHead& head); // "approve reversal of …", for an act's line
+QString decidedText(const QString& decision); // "You approved the request."
 QString approveText(const RequestHead& head); // on the button
 QString submittedText(); // the one confirmation of a request
 QString effectSentence(const RequestHead& head);

@@ -3,9 +3,11 @@
 
 #include "ui/records/cases/case_words.h"
 #include "ui/records/files/stored_reason.h"
+#include "ui/toolkit/widgets/text/code_text.h"
 #include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
+#include <array>
 
 namespace tekil::ui::reconciliation {
 
@@ -68,15 +70,13 @@ QString followWord(const QString& verdict, std::int64_t times)
 
 QString proofWord(const QString& proof)
 {
-    if (proof == u"proved"_s)
-        return Words::tr("Validated");
-    if (proof == u"proved_within_rounding"_s)
-        return Words::tr("Validated, rounded");
-    if (proof == u"unproved"_s)
-        return Words::tr("No totals");
-    if (proof == u"contradicted"_s)
-        return Words::tr("Failed");
-    return proof;
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"proved", QT_TRANSLATE_NOOP("FileWords", "Validated")},
+        {"proved_within_rounding", QT_TRANSLATE_NOOP("FileWords", "Validated, rounded")},
+        {"unproved", QT_TRANSLATE_NOOP("FileWords", "No totals")},
+        {"contradicted", QT_TRANSLATE_NOOP("FileWords", "Failed")},
+    });
+    return textOfCode("FileWords", kTexts, proof).value_or(proof);
 }
 
 QString proofSentence(const FileReport& report)
@@ -116,96 +116,67 @@ StateWord standingWord(const QString& state, const QString& consequences, std::i
 
 QString channelWord(const QString& channel)
 {
-    if (channel == u"hand"_s)
-        return Words::tr("uploaded");
-    if (channel == u"folder"_s)
-        return Words::tr("watched folder");
-    if (channel == u"provider"_s)
-        return Words::tr("provider download");
-    if (channel == u"command"_s)
-        return Words::tr("command line");
-    return channel;
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"hand", QT_TRANSLATE_NOOP("FileWords", "uploaded")},
+        {"folder", QT_TRANSLATE_NOOP("FileWords", "watched folder")},
+        {"provider", QT_TRANSLATE_NOOP("FileWords", "provider download")},
+        {"command", QT_TRANSLATE_NOOP("FileWords", "command line")},
+    });
+    return textOfCode("FileWords", kTexts, channel).value_or(channel);
 }
 
 QString lineKindWord(const QString& kind)
 {
-    if (kind == u"sale"_s)
-        return Words::tr("charge");
-    if (kind == u"capture_reversal"_s)
-        return Words::tr("capture reversal");
-    if (kind == u"refund"_s)
-        return Words::tr("refund");
-    if (kind == u"refund_reversal"_s)
-        return Words::tr("refund reversal");
-    if (kind == u"void"_s)
-        return Words::tr("void");
-    if (kind == u"chargeback"_s)
-        return Words::tr("chargeback");
-    if (kind == u"chargeback_reversal"_s)
-        return Words::tr("chargeback reversal");
-    if (kind == u"credit"_s)
-        return Words::tr("credit");
-    if (kind == u"fee"_s)
-        return Words::tr("fee");
-    if (kind == u"tax"_s)
-        return Words::tr("tax");
-    if (kind == u"adjustment"_s)
-        return Words::tr("adjustment");
-    if (kind == u"reserve"_s)
-        return Words::tr("reserve");
-    if (kind == u"conversion"_s)
-        return Words::tr("conversion");
-    if (kind == u"payout"_s)
-        return Words::tr("payout");
-    if (kind == u"withdrawal"_s)
-        return Words::tr("withdrawal");
-    if (kind == u"withdrawal_return"_s)
-        return Words::tr("returned withdrawal");
-    if (kind == u"entry"_s)
-        return Words::tr("bank entry");
-    return kind;
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"sale", QT_TRANSLATE_NOOP("FileWords", "charge")},
+        {"capture_reversal", QT_TRANSLATE_NOOP("FileWords", "capture reversal")},
+        {"refund", QT_TRANSLATE_NOOP("FileWords", "refund")},
+        {"refund_reversal", QT_TRANSLATE_NOOP("FileWords", "refund reversal")},
+        {"void", QT_TRANSLATE_NOOP("FileWords", "void")},
+        {"chargeback", QT_TRANSLATE_NOOP("FileWords", "chargeback")},
+        {"chargeback_reversal", QT_TRANSLATE_NOOP("FileWords", "chargeback reversal")},
+        {"credit", QT_TRANSLATE_NOOP("FileWords", "credit")},
+        {"fee", QT_TRANSLATE_NOOP("FileWords", "fee")},
+        {"tax", QT_TRANSLATE_NOOP("FileWords", "tax")},
+        {"adjustment", QT_TRANSLATE_NOOP("FileWords", "adjustment")},
+        {"reserve", QT_TRANSLATE_NOOP("FileWords", "reserve")},
+        {"conversion", QT_TRANSLATE_NOOP("FileWords", "conversion")},
+        {"payout", QT_TRANSLATE_NOOP("FileWords", "payout")},
+        {"withdrawal", QT_TRANSLATE_NOOP("FileWords", "withdrawal")},
+        {"withdrawal_return", QT_TRANSLATE_NOOP("FileWords", "returned withdrawal")},
+        {"entry", QT_TRANSLATE_NOOP("FileWords", "bank entry")},
+    });
+    return textOfCode("FileWords", kTexts, kind).value_or(kind);
 }
 
 QString ruleName(const QString& rule)
 {
-    if (rule == u"R3"_s)
-        return Words::tr("reference");
-    if (rule == u"R4"_s)
-        return Words::tr("refund");
-    if (rule == u"R5"_s)
-        return Words::tr("invoice");
-    if (rule == u"R6"_s)
-        return Words::tr("acquirer");
-    if (rule == u"R7"_s)
-        return Words::tr("instalment");
-    if (rule == u"R8"_s)
-        return Words::tr("captures");
-    if (rule == u"R9"_s)
-        return Words::tr("rounding");
-    if (rule == u"by_hand"_s)
-        return Words::tr("manual");
-    return rule;
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"R3", QT_TRANSLATE_NOOP("FileWords", "reference")},
+        {"R4", QT_TRANSLATE_NOOP("FileWords", "refund")},
+        {"R5", QT_TRANSLATE_NOOP("FileWords", "invoice")},
+        {"R6", QT_TRANSLATE_NOOP("FileWords", "acquirer")},
+        {"R7", QT_TRANSLATE_NOOP("FileWords", "instalment")},
+        {"R8", QT_TRANSLATE_NOOP("FileWords", "captures")},
+        {"R9", QT_TRANSLATE_NOOP("FileWords", "rounding")},
+        {"by_hand", QT_TRANSLATE_NOOP("FileWords", "manual")},
+    });
+    return textOfCode("FileWords", kTexts, rule).value_or(rule);
 }
 
 QString ruleWord(const QString& rule)
 {
-    if (rule == u"R3"_s)
-        return Words::tr("payment ID or provider reference");
-    if (rule == u"R4"_s)
-        return Words::tr("refund reference");
-    if (rule == u"R5"_s)
-        return Words::tr("merchant reference");
-    if (rule == u"R6"_s)
-        return Words::tr("acquirer reference");
-    if (rule == u"R7"_s)
-        return Words::tr("instalment number");
-    if (rule == u"R8"_s)
-        return Words::tr("partial capture");
-    if (rule == u"R9"_s)
-        return Words::tr("amount within rounding");
-    if (rule == u"by_hand"_s)
-        return Words::tr("manual match");
-    return rule;
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"R3", QT_TRANSLATE_NOOP("FileWords", "payment ID or provider reference")},
+        {"R4", QT_TRANSLATE_NOOP("FileWords", "refund reference")},
+        {"R5", QT_TRANSLATE_NOOP("FileWords", "merchant reference")},
+        {"R6", QT_TRANSLATE_NOOP("FileWords", "acquirer reference")},
+        {"R7", QT_TRANSLATE_NOOP("FileWords", "instalment number")},
+        {"R8", QT_TRANSLATE_NOOP("FileWords", "partial capture")},
+        {"R9", QT_TRANSLATE_NOOP("FileWords", "amount within rounding")},
+        {"by_hand", QT_TRANSLATE_NOOP("FileWords", "manual match")},
+    });
+    return textOfCode("FileWords", kTexts, rule).value_or(rule);
 }
 
 QString outcomeWord(const QString& outcome)

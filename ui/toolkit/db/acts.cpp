@@ -71,6 +71,7 @@ QString Acts::submit(const Act& act, QObject* context, Then then)
     Open open;
     open.state.id = QString::fromStdString(Uuid::next().text());
     open.state.what = act.what;
+    open.state.done = act.done;
     open.job = {open.state.id, act.what, act.query};
     open.job.query.values.append({u":client_action_id"_s, open.state.id});
     open.context = context;

@@ -12,10 +12,11 @@
 
 namespace tekil::ui {
 
-// A statement of sql/console/actions, all values bound but ":client_action_id"; and one line that says it to people.
+// A statement of sql/console/actions, all values bound but ":client_action_id".
 struct Act {
     Query query;
-    QString what;
+    QString what; // its name, which messages quote: "snooze the alarm …"
+    QString done = {}; // a sentence for its success, where the operator sees one
 };
 
 struct ActState {
@@ -29,7 +30,7 @@ struct ActState {
     };
     Kind kind = Kind::Sending;
     QString id; // the client action id
-    QString what;
+    QString what, done;
     std::int64_t sentAtUs = 0; // this machine's clock
     QJsonObject answer;
     std::optional<Error> error;

@@ -2,6 +2,7 @@
 #include "ui/toolkit/texts/act_words.h"
 
 #include "ui/toolkit/texts/setup_fields.h"
+#include "ui/toolkit/widgets/text/code_text.h"
 #include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -197,7 +198,8 @@ ActMessage answerMessage(const ActState& state)
 {
     const QString code = state.answer.value(u"code"_s).toString();
     if (state.answer.value(u"outcome"_s).toString() == u"done"_s)
-        return {MessageBand::Kind::Quiet, Words::tr("Done: %1.", "what was done").arg(state.what),
+        return {MessageBand::Kind::Quiet,
+                state.done.isEmpty() ? Words::tr("The action “%1” is complete.").arg(state.what) : state.done,
                 code == u"one_more_decider"_s ? Words::tr("This amount needs one more approver.") : QString()};
     const RefusalWords words = refusalWords(code, state.answer.value(u"facts"_s).toObject());
     return {MessageBand::Kind::Failed, words.sentence, words.whatToDo};
@@ -229,7 +231,7 @@ RefusalWords refusalWords(const QString& code, const QJsonObject& facts)
 {
     if (code == u"contrary_evidence" && facts.contains(u"isSuggested"))
         return {QCoreApplication::translate("ActWords", "This charge may belong to an Unknown payment."),
-                QCoreApplication::translate("ActWords", "Accept or reject its match under Suggestions first.")};
+                QCoreApplication::translate("ActWords", "Accept or reject its match in the inbox first.")};
     if (code == u"contrary_evidence" && facts.contains(u"isSimilar"))
         return {QCoreApplication::translate("ActWords", "This line may belong to an Unknown operation."),
                 QCoreApplication::translate("ActWords", "Resolve that operation first. The case links to it.")};
@@ -260,16 +262,18 @@ ActMessage messageOf(const ActState& state)
 {
     const QString at = state.ofAnotherRun ? formatter().full(state.sentAtUs) : formatter().shortTime(state.sentAtUs);
     switch (state.kind) {
-    case ActState::Kind::Sending: return {MessageBand::Kind::Quiet, Words::tr("Sending: %1.").arg(state.what), {}};
+    case ActState::Kind::Sending:
+        return {MessageBand::Kind::Quiet, Words::tr("The action “%1” is being sent.").arg(state.what), {}};
     case ActState::Kind::Checking:
-        return {MessageBand::Kind::Unknown, Words::tr("Outcome unknown, checking: %1.").arg(state.what),
+        return {MessageBand::Kind::Unknown,
+                Words::tr("The outcome of “%1” is unknown, and is being checked.").arg(state.what),
                 Words::tr("Sent at %1. It will not be resent automatically.").arg(at)};
     case ActState::Kind::Answered: return answerMessage(state);
     case ActState::Kind::NotSent:
-        return {MessageBand::Kind::Warning, Words::tr("Not sent: %1.").arg(state.what),
+        return {MessageBand::Kind::Warning, Words::tr("The action “%1” was not sent.").arg(state.what),
                 Words::tr("There was no connection. Nothing was changed.")};
     case ActState::Kind::NeverArrived:
-        return {MessageBand::Kind::Warning, Words::tr("Not received by the database: %1.").arg(state.what),
+        return {MessageBand::Kind::Warning, Words::tr("The database did not receive the action “%1”.").arg(state.what),
                 state.ofAnotherRun ? Words::tr("Sent at %1. Nothing was changed. Repeat the action if needed.").arg(at)
                                    : Words::tr("Sent at %1. Nothing was changed. It is safe to resend.").arg(at)};
     case ActState::Kind::Failed: break;
@@ -288,17 +292,14 @@ ActMessage messageOf(const ActState& state)
 
 QString roleName(const QString& role)
 {
-    if (role == u"support"_s)
-        return Words::tr("support");
-    if (role == u"operations"_s)
-        return Words::tr("operations");
-    if (role == u"finance"_s)
-        return Words::tr("finance");
-    if (role == u"auditor"_s)
-        return Words::tr("auditor");
-    if (role == u"admin"_s)
-        return Words::tr("admin");
-    return role;
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"support", QT_TRANSLATE_NOOP("ActWords", "support")},
+        {"operations", QT_TRANSLATE_NOOP("ActWords", "operations")},
+        {"finance", QT_TRANSLATE_NOOP("ActWords", "finance")},
+        {"auditor", QT_TRANSLATE_NOOP("ActWords", "auditor")},
+        {"admin", QT_TRANSLATE_NOOP("ActWords", "admin")},
+    });
+    return textOfCode("ActWords", kTexts, role).value_or(role);
 }
 
 QString whyNot(const QString& role, const QString& needed)

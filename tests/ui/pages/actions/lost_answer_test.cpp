@@ -92,7 +92,7 @@ private Q_SLOTS:
         m_wire->cut();
         QTRY_VERIFY_WITH_TIMEOUT(kinds.contains(ActState::Kind::Checking), kWait);
         QVERIFY(m_window->actBand()->isVisible());
-        QVERIFY(m_window->actBand()->sentence().startsWith(u"Outcome unknown, checking"_s));
+        QVERIFY(m_window->actBand()->sentence().endsWith(u"is unknown, and is being checked."_s));
         QVERIFY(m_window->actBand()->whatToDo().contains(u"It will not be resent automatically"_s));
         m_wire->pass();
         QTRY_COMPARE_WITH_TIMEOUT(kinds.isEmpty() ? ActState::Kind::Sending : kinds.back(), ActState::Kind::Answered,
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(requests(), "0");
         m_console->sql("drop trigger wait_here on tekil.action_request");
         QVERIFY(m_window->actBand()->isVisible());
-        QVERIFY(m_window->actBand()->sentence().startsWith(u"Not received by the database"_s));
+        QVERIFY(m_window->actBand()->sentence().startsWith(u"The database did not receive the action"_s));
         QTest::mouseClick(m_window->actBand()->againButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(kinds.back(), ActState::Kind::Answered, kWait);
         QCOMPARE(requests(), "1");

@@ -1,6 +1,9 @@
 #include "ui/toolkit/widgets/text/role_words.h"
 
+#include "ui/toolkit/widgets/text/code_text.h"
+
 #include <QCoreApplication>
+#include <array>
 
 namespace tekil::ui {
 
@@ -16,32 +19,26 @@ struct RoleWords {
 
 QString roleWord(const QString& role)
 {
-    if (role == u"support"_s)
-        return RoleWords::tr("Support");
-    if (role == u"operations"_s)
-        return RoleWords::tr("Operations");
-    if (role == u"finance"_s)
-        return RoleWords::tr("Finance");
-    if (role == u"auditor"_s)
-        return RoleWords::tr("Auditor");
-    if (role == u"admin"_s)
-        return RoleWords::tr("Admin");
-    return role;
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"support", QT_TRANSLATE_NOOP("Roles", "Support")},
+        {"operations", QT_TRANSLATE_NOOP("Roles", "Operations")},
+        {"finance", QT_TRANSLATE_NOOP("Roles", "Finance")},
+        {"auditor", QT_TRANSLATE_NOOP("Roles", "Auditor")},
+        {"admin", QT_TRANSLATE_NOOP("Roles", "Admin")},
+    });
+    return textOfCode("Roles", kTexts, role).value_or(role);
 }
 
 QString roleMeaning(const QString& role)
 {
-    if (role == u"support"_s)
-        return RoleWords::tr("views masked data");
-    if (role == u"operations"_s)
-        return RoleWords::tr("handles Unknown payments, makes requests");
-    if (role == u"finance"_s)
-        return RoleWords::tr("approves others' requests");
-    if (role == u"auditor"_s)
-        return RoleWords::tr("views all data, verifies the ledger");
-    if (role == u"admin"_s)
-        return RoleWords::tr("manages setup, cannot approve");
-    return {};
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"support", QT_TRANSLATE_NOOP("Roles", "views masked data")},
+        {"operations", QT_TRANSLATE_NOOP("Roles", "handles Unknown payments, makes requests")},
+        {"finance", QT_TRANSLATE_NOOP("Roles", "approves others' requests")},
+        {"auditor", QT_TRANSLATE_NOOP("Roles", "views all data, verifies the ledger")},
+        {"admin", QT_TRANSLATE_NOOP("Roles", "manages setup, cannot approve")},
+    });
+    return textOfCode("Roles", kTexts, role).value_or(QString());
 }
 
 } // namespace tekil::ui
