@@ -70,35 +70,53 @@ Result<void> checkColumnTypes(const QSqlRecord& columns, const Query& query)
     return {};
 }
 
-Row currentRow(const QSqlQuery& statement, int columns)
+Row::Names namesOf(const QSqlRecord& columns)
+{
+    auto names = std::make_shared<std::map<std::string, int, std::less<>>>();
+    for (int i = 0; i < columns.count(); ++i)
+        names->emplace(columns.fieldName(i).toStdString(), i);
+    return names;
+}
+
+Row currentRow(const QSqlQuery& statement, int columns, const Row::Names& names)
 {
     QVariantList cells;
     cells.reserve(columns);
     for (int i = 0; i < columns; ++i)
         cells << statement.value(i);
-    return Row(std::move(cells));
+    return Row(std::move(cells), names);
 }
 
 } // namespace
 
-std::int64_t Row::int64(int column) const
+const QVariant& Row::at(Place column) const
+{
+    if (column.name == nullptr)
+        return m_cells.at(column.index);
+    const auto found = m_names->find(std::string_view(column.name));
+    if (found == m_names->end())
+        qFatal("the statement has no column %s", column.name);
+    return m_cells.at(found->second);
+}
+
+std::int64_t Row::int64(Place column) const
 {
     bool isWhole = false;
-    const std::int64_t value = m_cells.at(column).toLongLong(&isWhole);
+    const std::int64_t value = at(column).toLongLong(&isWhole);
     TEKIL_CHECK(isWhole && !isNull(column));
     return value;
 }
 
-bool Row::boolean(int column) const
+bool Row::boolean(Place column) const
 {
-    TEKIL_CHECK(m_cells.at(column).metaType().id() == QMetaType::Bool && !isNull(column));
-    return m_cells.at(column).toBool();
+    TEKIL_CHECK(at(column).metaType().id() == QMetaType::Bool && !isNull(column));
+    return at(column).toBool();
 }
 
-QString Row::text(int column) const
+QString Row::text(Place column) const
 {
-    TEKIL_CHECK(isNull(column) || m_cells.at(column).metaType().id() == QMetaType::QString);
-    return m_cells.at(column).toString();
+    TEKIL_CHECK(isNull(column) || at(column).metaType().id() == QMetaType::QString);
+    return at(column).toString();
 }
 
 void Wire::attach(void* connection)
@@ -290,10 +308,11 @@ Result<Rows> Connection::readAll(QSqlQuery& statement, const Query& query)
     const QSqlRecord columns = statement.record();
     if (const Result<void> exact = checkColumnTypes(columns, query); !exact)
         return exact.error();
+    const Row::Names names = namesOf(columns);
     Rows rows;
     rows.reserve(std::max(0, statement.size()));
     while (statement.next())
-        rows.append(currentRow(statement, columns.count()));
+        rows.append(currentRow(statement, columns.count(), names));
     // The driver ends a broken answer like a whole one: what is shorter than it should be is no answer.
     if (statement.lastError().isValid())
         return errorOf(statement.lastError());
@@ -356,9 +375,10 @@ Result<void> Connection::stream(const Query& query, const std::function<Result<v
         return errorOf(statement.lastError());
     const QSqlRecord columns = statement.record();
     Result<void> result = checkColumnTypes(columns, query);
+    const Row::Names names = namesOf(columns);
     Rows batch;
     while (result && statement.next()) {
-        batch.append(currentRow(statement, columns.count()));
+        batch.append(currentRow(statement, columns.count(), names));
         if (batch.size() == kBatchRows)
             result = each(std::exchange(batch, {}));
     }

@@ -36,24 +36,41 @@ struct Query {
 // The same ones, kept.
 QVector<Query> kept(QVector<Query> queries);
 
-// One row of an answer. A column that is asked for what it is not is a bug.
+// One row of a result. Reading a column that it lacks, or as another type, is a bug.
 class Row {
 public:
-    explicit Row(QVariantList cells) : m_cells(std::move(cells)) {}
-    bool isNull(int column) const { return m_cells.at(column).isNull(); }
-    std::int64_t int64(int column) const;
-    std::int64_t int64Or(int column, std::int64_t absent) const { return isNull(column) ? absent : int64(column); }
-    std::optional<std::int64_t> optionalInt64(int column) const
+    using Names = std::shared_ptr<const std::map<std::string, int, std::less<>>>;
+
+    // A column's name in the statement, or its position.
+    struct Place {
+        Place(const char* columnName) : name(columnName) {}
+        Place(int position) : index(position) {}
+        const char* name = nullptr;
+        int index = 0;
+    };
+
+    explicit Row(QVariantList cells, Names names = {}) : m_cells(std::move(cells)), m_names(std::move(names)) {}
+
+    bool has(const char* name) const { return m_names && m_names->contains(std::string_view(name)); }
+    bool isNull(Place column) const { return at(column).isNull(); }
+    std::int64_t int64(Place column) const;
+    std::int64_t int64Or(Place column, std::int64_t absent) const { return isNull(column) ? absent : int64(column); }
+    std::optional<std::int64_t> optionalInt64(Place column) const
     {
         return isNull(column) ? std::nullopt : std::optional(int64(column));
     }
-    bool boolean(int column) const;
-    QString text(int column) const; // empty where NULL
+    bool boolean(Place column) const;
+    QString text(Place column) const; // empty where NULL
+    QString asText(Place column) const { return at(column).toString(); } // also of a number
     int size() const { return static_cast<int>(m_cells.size()); }
 
 private:
+    const QVariant& at(Place column) const;
+
     QVariantList m_cells;
+    Names m_names;
 };
+
 using Rows = QVector<Row>;
 
 // What may be done to a connection from any thread, without waiting.
