@@ -33,11 +33,11 @@ declare
 begin
     return query
     with task as materialized (select * from console.task_items()),
-    operation as materialized (
+    operation as (
         select w.kind, w.object_id, w.payment_id, w.opened_at, w.amount_minor, w.currency, w.merchant_id, w.provider_id,
                w.reference, w.idempotency_key, w.cause,
                coalesce('payment/' || w.payment_id, 'withdrawal/' || w.object_id) as own
-          from tekil.waiting_item w where w.kind in ('payment', 'refund', 'withdrawal')),
+          from tekil.waiting_item w where w.kind in ('payment', 'refund', 'withdrawal') offset 0),
     judged as materialized (
         select o.*, (select jsonb_object_agg(t.problem, true) from task t) ? o.own is true as has_task,
                coalesce((select jsonb_object_agg(i.operation_id, t.problem) from task t
@@ -46,15 +46,24 @@ begin
                           where t.kind = 'request' and t.cause like 'resolve\_many%') ->> o.object_id,
                         evidence #>> array[o.object_id, 'heldIn']) as covered_by,
                console.file_says(evidence, o.object_id, providers ->> o.provider_id::text, o.currency, o.amount_minor)
-                   as says
+                   as says,
+               floor(date_part('epoch', o.opened_at) / 600)::int as slot
           from operation o),
-    -- An outage: operations of one provider with one cause, none more than ten minutes after the one before.
-    spaced as (
-        select j.*, case when j.opened_at - lag(j.opened_at) over alike <= interval '10 minutes' then null
-                         else j.opened_at end as began_at
-          from judged j
-        window alike as (partition by j.provider_id, j.has_task or j.covered_by is not null, j.kind collate "C",
-                                      j.cause collate "C", j.says collate "C" order by j.opened_at)),
+    -- An outage: operations of one provider with one cause, none more than ten minutes after the one before. No such
+    -- gap fits into one ten-minute slot, so only the slots are sorted.
+    slot as (
+        select j.provider_id, j.kind, j.cause, j.says, j.slot,
+               case when min(j.opened_at) - lag(max(j.opened_at)) over alike <= interval '10 minutes' then null
+                    else min(j.opened_at) end as began_at
+          from judged j where not j.has_task and j.covered_by is null
+         group by 1, 2, 3, 4, 5
+        window alike as (partition by j.provider_id, j.kind, j.cause, j.says order by j.slot)),
+    outage as (
+        select concat(s.slot, ' ', s.provider_id, s.kind, s.cause, s.says) as key,
+               concat_ws('/', 'outage', s.provider_id, s.kind, s.cause, s.says,
+                         floor(date_part('epoch', max(s.began_at) over alike) / 3600)) as cluster
+          from slot s
+        window alike as (partition by s.provider_id, s.kind, s.cause, s.says order by s.slot)),
     item as (
         select s.kind, s.object_id, s.payment_id, s.opened_at, s.opened_at + interval '24 hours' as deadline_at,
                s.amount_minor, s.currency, s.merchant_id, s.provider_id, s.reference, s.idempotency_key, s.cause,
@@ -63,14 +72,13 @@ begin
                            when 'similar' then 'check_line' when 'suggested' then 'confirm_match'
                            else without_evidence ->> s.provider_id::text end as step,
                case when s.has_task then s.own else coalesce(s.covered_by, s.own) end as problem,
-               case when not s.has_task and s.covered_by is null then concat_ws('/', 'outage', s.provider_id, s.kind,
-                   s.cause, s.says, floor(date_part('epoch', max(s.began_at) over alike) / 3600)) end as cluster,
+               case when not s.has_task and s.covered_by is null then
+                   (select jsonb_object_agg(g.key, g.cluster) from outage g)
+                   ->> concat(s.slot, ' ', s.provider_id, s.kind, s.cause, s.says) end as cluster,
                case when not s.has_task and s.covered_by is not null then 20 when s.kind = 'refund' then 2
                     else 5 end as rank,
                false as is_critical, null::text as role, null::boolean as is_mine
-          from spaced s
-        window alike as (partition by s.provider_id, s.has_task or s.covered_by is not null, s.kind collate "C",
-                                      s.cause collate "C", s.says collate "C" order by s.opened_at)
+          from judged s
         union all
         select t.* from task t)
     select i.kind || '/' || i.object_id, i.kind, i.object_id, i.payment_id, i.opened_at, i.deadline_at, i.amount_minor,

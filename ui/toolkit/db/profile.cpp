@@ -69,8 +69,8 @@ void putSessionSettings(Words& words, const QString& purpose, Access access)
 {
     constexpr int kActionTimeoutMs = 20'000; // for bulk actions, and below the silence after which Acts disconnects
     const QString settings = u"-c default_transaction_read_only=%1 -c statement_timeout=%2 -c lock_timeout=2000"
-                             " -c idle_in_transaction_session_timeout=20000 -c client_min_messages=error -c jit=off"_s
-                                 .arg(access == Access::Acts ? u"off"_s : u"on"_s)
+                             " -c idle_in_transaction_session_timeout=20000 -c client_min_messages=error -c jit=off"
+                             " -c work_mem=16MB"_s.arg(access == Access::Acts ? u"off"_s : u"on"_s)
                                  .arg(access == Access::Acts ? kActionTimeoutMs : kStatementTimeoutMs);
     words[u"options"_s] = (words.value(u"options"_s) + u' ' + settings).trimmed();
     words[u"application_name"_s] = u"tekil console, "_s + purpose;
