@@ -212,15 +212,15 @@ if(TEKIL_UI)
   tekil_tests(ui shell tekil_test_ui)
   tekil_tests(ui pages/payments tekil_test_ui)
   tekil_tests(ui pages/actions tekil_test_ui PAGES unknown approvals payments record)
-  tekil_tests(ui pages/inbox tekil_test_ui PAGES inbox unknown approvals payments handover record reconciliation disputes)
-  tekil_tests(ui pages/reconciliation tekil_test_ui ZLIB::ZLIB PAGES inbox approvals reconciliation payments disputes record)
+  tekil_tests(ui pages/inbox tekil_test_ui PAGES inbox unknown approvals payments handover record reconciliation payouts disputes)
+  tekil_tests(ui pages/reconciliation tekil_test_ui ZLIB::ZLIB PAGES inbox approvals reconciliation payouts clearing profiles import payments disputes record)
   add_dependencies(test_ui_reconciliation tekild) # column mapping is tested with the real reader
   tekil_tests(ui pages/overview tekil_test_ui PAGES overview inbox requests unknown approvals reconciliation payments reports record)
   tekil_tests(ui pages/ledger tekil_test_ui PAGES payments accounts customers record)
   tekil_tests(ui pages/messages tekil_test_ui PAGES inbox payments messages record)
   tekil_tests(ui pages/reports tekil_test_ui)
   add_dependencies(test_ui_reports tekild) # it verifies the signed export
-  tekil_tests(ui pages/setup tekil_test_ui PAGES approvals setup overview inbox unknown record messages)
+  tekil_tests(ui pages/setup tekil_test_ui PAGES approvals setup providers settings accounts overview inbox unknown record messages)
   tekil_tests(ui pages/lists tekil_test_ui)
   tekil_tests(ui shell/first_run tekil_test_ui tekil_console_engine) # this and the next two have a real engine
   tekil_tests(ui walk tekil_test_ui tekil_console_engine)

@@ -140,6 +140,16 @@
     </message>
 </context>
 <context>
+    <name>EntryList</name>
+    <message numerus="yes">
+        <source>%n accounts</source>
+        <translation>
+            <numerusform>%n account</numerusform>
+            <numerusform>%n accounts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FileWords</name>
     <message numerus="yes">
         <source>cases: %1</source>
@@ -528,16 +538,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::ledger::EntrySource</name>
-    <message numerus="yes">
-        <source>%n accounts</source>
-        <translation>
-            <numerusform>%n account</numerusform>
-            <numerusform>%n accounts</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::messages::MessageDetail</name>
     <message numerus="yes">
         <source>Resend %n messages</source>
@@ -580,9 +580,6 @@
             <numerusform>%n more files queued</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>tekil::ui::reconciliation::ReconciliationPage</name>
     <message numerus="yes">
         <source>Drop to import %n files</source>
         <translation>

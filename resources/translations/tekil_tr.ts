@@ -154,7 +154,7 @@
     </message>
 </context>
 <context>
-    <name>AccountFilter</name>
+    <name>AccountList</name>
     <message>
         <source>Kind</source>
         <translation>Tür</translation>
@@ -164,8 +164,8 @@
         <translation>Durum</translation>
     </message>
     <message>
-        <source>Currency</source>
-        <translation>Para birimi</translation>
+        <source>Owner</source>
+        <translation>Hesap sahibi</translation>
     </message>
     <message>
         <source>Merchant accounts</source>
@@ -184,8 +184,25 @@
         <translation>Kapalı hesaplar</translation>
     </message>
     <message>
-        <source>Owner</source>
-        <translation>Hesap sahibi</translation>
+        <source>Number, owner, currency</source>
+        <translation>Hesap no, hesap sahibi, para birimi</translation>
+    </message>
+    <message>
+        <source>closed · %1</source>
+        <comment>an account&apos;s owner</comment>
+        <translation>kapalı · %1</translation>
+    </message>
+    <message>
+        <source>No.</source>
+        <translation>No</translation>
+    </message>
+    <message>
+        <source>Reserved</source>
+        <translation>Bloke</translation>
+    </message>
+    <message>
+        <source>Available</source>
+        <translation>Kullanılabilir</translation>
     </message>
 </context>
 <context>
@@ -217,10 +234,6 @@
     <message>
         <source>charge</source>
         <translation>tahsilat</translation>
-    </message>
-    <message>
-        <source>“%1” is not a currency.</source>
-        <translation>“%1” geçerli bir para birimi değil.</translation>
     </message>
     <message>
         <source>resolution</source>
@@ -307,30 +320,6 @@
         <translation>%1 kontrol edildi (%2)</translation>
     </message>
     <message>
-        <source>“%1” is not a field. Use account, owner, kind, currency or state.</source>
-        <translation>“%1” geçerli bir alan değil. account, owner, kind, currency veya state kullanın.</translation>
-    </message>
-    <message>
-        <source>“%1:” needs a value.</source>
-        <translation>“%1:” için bir değer girin.</translation>
-    </message>
-    <message>
-        <source>“%1” is not an account number. Use 101 or 101..199.</source>
-        <translation>“%1” geçerli bir hesap numarası değil. Örnek: 101 veya 101..199.</translation>
-    </message>
-    <message>
-        <source>“%1” is not an account kind. Use customer, merchant or system.</source>
-        <translation>“%1” geçerli bir hesap türü değil. müşteri, işyeri veya sistem yazın.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a status. Use open or closed.</source>
-        <translation>“%1” geçerli bir durum değil. açık veya kapalı yazın.</translation>
-    </message>
-    <message>
-        <source>“%1” repeats an earlier filter term.</source>
-        <translation>“%1” filtredeki başka bir koşulu tekrarlıyor.</translation>
-    </message>
-    <message>
         <source>Enter a date, with an optional time: 2026-03-04 14:00.</source>
         <translation>Tarih veya tarih ve saat girin: 04.03.2026 14:00.</translation>
     </message>
@@ -365,10 +354,6 @@
     <message>
         <source>returned withdrawal</source>
         <translation>geri dönen para çekme</translation>
-    </message>
-    <message>
-        <source>A quotation mark is not closed.</source>
-        <translation>Bir tırnak işareti kapanmamış.</translation>
     </message>
     <message>
         <source>dispute won</source>
@@ -462,19 +447,6 @@
     <message>
         <source>The file is larger than 128 MiB.</source>
         <translation>Dosya 128 MiB sınırını aşıyor.</translation>
-    </message>
-    <message>
-        <source>Done: %1.</source>
-        <comment>what was done</comment>
-        <translation>Tamamlandı: %1.</translation>
-    </message>
-    <message>
-        <source>Sending: %1.</source>
-        <translation>Gönderiliyor: %1.</translation>
-    </message>
-    <message>
-        <source>Not sent: %1.</source>
-        <translation>Gönderilmedi: %1.</translation>
     </message>
     <message>
         <source>Nothing was changed. Try again.</source>
@@ -934,20 +906,12 @@
         <translation>İşlem reddedildi: %1.</translation>
     </message>
     <message>
-        <source>Outcome unknown, checking: %1.</source>
-        <translation>Sonuç belirsiz, kontrol ediliyor: %1.</translation>
-    </message>
-    <message>
         <source>Sent at %1. It will not be resent automatically.</source>
         <translation>Gönderim: %1. Otomatik olarak yeniden gönderilmez.</translation>
     </message>
     <message>
         <source>There was no connection. Nothing was changed.</source>
         <translation>Bağlantı kurulamadı. Değişiklik yapılmadı.</translation>
-    </message>
-    <message>
-        <source>Not received by the database: %1.</source>
-        <translation>Veritabanına ulaşmadı: %1.</translation>
     </message>
     <message>
         <source>Sent at %1. Nothing was changed. Repeat the action if needed.</source>
@@ -1082,10 +1046,6 @@
         <translation>Bu tahsilat belirsiz bir ödemeye ait olabilir.</translation>
     </message>
     <message>
-        <source>Accept or reject its match under Suggestions first.</source>
-        <translation>Önce Öneriler sekmesinde eşleştirmeyi kabul edin veya reddedin.</translation>
-    </message>
-    <message>
         <source>This line may belong to an Unknown operation.</source>
         <translation>Bu satır belirsiz bir işleme ait olabilir.</translation>
     </message>
@@ -1172,6 +1132,30 @@
     <message>
         <source>Line %1: %2</source>
         <translation>Satır %1: %2</translation>
+    </message>
+    <message>
+        <source>The action “%1” is complete.</source>
+        <translation>“%1” işlemi tamamlandı.</translation>
+    </message>
+    <message>
+        <source>Accept or reject its match in the inbox first.</source>
+        <translation>Önce iş kutusunda eşleşmesini kabul edin veya reddedin.</translation>
+    </message>
+    <message>
+        <source>The action “%1” is being sent.</source>
+        <translation>“%1” işlemi gönderiliyor.</translation>
+    </message>
+    <message>
+        <source>The outcome of “%1” is unknown, and is being checked.</source>
+        <translation>“%1” işleminin sonucu belirsiz; kontrol ediliyor.</translation>
+    </message>
+    <message>
+        <source>The action “%1” was not sent.</source>
+        <translation>“%1” işlemi gönderilmedi.</translation>
+    </message>
+    <message>
+        <source>The database did not receive the action “%1”.</source>
+        <translation>“%1” işlemi veritabanına ulaşmadı.</translation>
     </message>
 </context>
 <context>
@@ -2696,6 +2680,22 @@
         <source>%1 owes %2</source>
         <translation>%1 hesabının borcu %2</translation>
     </message>
+    <message>
+        <source>You approved the request.</source>
+        <translation>Talebi onayladınız.</translation>
+    </message>
+    <message>
+        <source>You rejected the request.</source>
+        <translation>Talebi reddettiniz.</translation>
+    </message>
+    <message>
+        <source>You sent the request back.</source>
+        <translation>Talebi geri gönderdiniz.</translation>
+    </message>
+    <message>
+        <source>You withdrew the request.</source>
+        <translation>Talebi geri çektiniz.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -3273,27 +3273,7 @@
     </message>
 </context>
 <context>
-    <name>AuditFilter</name>
-    <message>
-        <source>After %1: enter a date such as 2026-03-05 or 2026-03-05T14:30.</source>
-        <translation>%1: için 2026-03-05 veya 2026-03-05T14:30 biçiminde bir tarih girin.</translation>
-    </message>
-    <message>
-        <source>Unknown filter &quot;%1&quot;. Use person, object, action, from or to.</source>
-        <translation>&quot;%1&quot; diye bir filtre yok. person, object, action, from veya to kullanın.</translation>
-    </message>
-    <message>
-        <source>Enter a value after %1:</source>
-        <translation>%1: için bir değer girin.</translation>
-    </message>
-    <message>
-        <source>Use %1: only once.</source>
-        <translation>%1: yalnızca bir kez kullanılabilir.</translation>
-    </message>
-    <message>
-        <source>The start date cannot be after the end date.</source>
-        <translation>Başlangıç tarihi bitiş tarihinden sonra olamaz.</translation>
-    </message>
+    <name>AuditList</name>
     <message>
         <source>Requests and approvals</source>
         <translation>Talepler ve onaylar</translation>
@@ -3323,6 +3303,14 @@
         <translation>Gün sonu</translation>
     </message>
     <message>
+        <source>Today</source>
+        <translation>Bugün</translation>
+    </message>
+    <message>
+        <source>%1, last 30 days</source>
+        <translation>%1, son 30 gün</translation>
+    </message>
+    <message>
         <source>Operator</source>
         <translation>Operatör</translation>
     </message>
@@ -3343,64 +3331,40 @@
         <translation>Bitiş</translation>
     </message>
     <message>
-        <source>Today</source>
-        <translation>Bugün</translation>
+        <source>Refused</source>
+        <translation>Reddedildi</translation>
     </message>
     <message>
-        <source>%1, last 30 days</source>
-        <translation>%1, son 30 gün</translation>
+        <source>Recorded</source>
+        <translation>Kaydedildi</translation>
     </message>
     <message>
-        <source>A quotation mark is not closed.</source>
-        <translation>Bir tırnak işareti kapanmamış.</translation>
+        <source>Time</source>
+        <translation>Zaman</translation>
+    </message>
+    <message>
+        <source>Entry</source>
+        <translation>Kayıt no</translation>
+    </message>
+    <message>
+        <source>Person</source>
+        <translation>Kişi</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Neler oldu</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Sonuç</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Ayrıntılar</translation>
     </message>
 </context>
 <context>
     <name>AuditSentence</name>
-    <message>
-        <source>%1 requested %2</source>
-        <translation>%1 talep etti: %2</translation>
-    </message>
-    <message>
-        <source>%1 approved %2</source>
-        <translation>%1 onayladı: %2</translation>
-    </message>
-    <message>
-        <source>%1 rejected %2</source>
-        <translation>%1 reddetti: %2</translation>
-    </message>
-    <message>
-        <source>%1 sent back %2</source>
-        <translation>%1 geri gönderdi: %2</translation>
-    </message>
-    <message>
-        <source>%1 decided on %2</source>
-        <translation>%1 karar verdi: %2</translation>
-    </message>
-    <message>
-        <source>%1 withdrew %2</source>
-        <translation>%1 geri çekti: %2</translation>
-    </message>
-    <message>
-        <source>%1 started %2</source>
-        <translation>%1 başlattı: %2</translation>
-    </message>
-    <message>
-        <source>%1 completed %2</source>
-        <translation>%1 tamamladı: %2</translation>
-    </message>
-    <message>
-        <source>%1 could not complete %2</source>
-        <translation>%1 tamamlayamadı: %2</translation>
-    </message>
-    <message>
-        <source>%1 skipped the outdated request for %2</source>
-        <translation>%1 güncelliğini yitiren talebi atladı: %2</translation>
-    </message>
-    <message>
-        <source>%1 got no outcome for %2</source>
-        <translation>%1 sonuç alamadı: %2</translation>
-    </message>
     <message>
         <source>%1 added funds to %2</source>
         <translation>%1 bakiye ekledi: %2</translation>
@@ -3605,6 +3569,50 @@
         <source>%1 dismissed %2</source>
         <translation>%1, %2 kaydını kapattı</translation>
     </message>
+    <message>
+        <source>%1 made a request: %2</source>
+        <translation>%1 bir talep oluşturdu: %2</translation>
+    </message>
+    <message>
+        <source>%1 approved a request: %2</source>
+        <translation>%1 bir talebi onayladı: %2</translation>
+    </message>
+    <message>
+        <source>%1 rejected a request: %2</source>
+        <translation>%1 bir talebi reddetti: %2</translation>
+    </message>
+    <message>
+        <source>%1 sent back a request: %2</source>
+        <translation>%1 bir talebi geri gönderdi: %2</translation>
+    </message>
+    <message>
+        <source>%1 decided on a request: %2</source>
+        <translation>%1 bir talep hakkında karar verdi: %2</translation>
+    </message>
+    <message>
+        <source>%1 withdrew a request: %2</source>
+        <translation>%1 bir talebi geri çekti: %2</translation>
+    </message>
+    <message>
+        <source>%1 started to execute a request: %2</source>
+        <translation>%1 bir talebi uygulamaya başladı: %2</translation>
+    </message>
+    <message>
+        <source>%1 executed a request: %2</source>
+        <translation>%1 bir talebi uyguladı: %2</translation>
+    </message>
+    <message>
+        <source>%1 could not execute a request: %2</source>
+        <translation>%1 bir talebi uygulayamadı: %2</translation>
+    </message>
+    <message>
+        <source>%1 skipped an outdated request: %2</source>
+        <translation>%1 güncelliğini yitirmiş bir talebi atladı: %2</translation>
+    </message>
+    <message>
+        <source>%1 got no outcome for a request: %2</source>
+        <translation>%1 bir talebin sonucunu alamadı: %2</translation>
+    </message>
 </context>
 <context>
     <name>BulkItems</name>
@@ -3774,14 +3782,46 @@
     </message>
 </context>
 <context>
-    <name>CaseColumns</name>
+    <name>CaseList</name>
+    <message>
+        <source>Type</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>Önem</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>Kritik</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Uyarı</translation>
+    </message>
+    <message>
+        <source>Critical cases</source>
+        <translation>Kritik vakalar</translation>
+    </message>
+    <message>
+        <source>Duplicate charges</source>
+        <translation>Mükerrer tahsilatlar</translation>
+    </message>
+    <message>
+        <source>Missing payouts</source>
+        <translation>Gelmeyen hakedişler</translation>
+    </message>
     <message>
         <source>Age</source>
         <translation>Süre</translation>
     </message>
     <message>
         <source>At risk</source>
-        <translation>Risk tutarı</translation>
+        <translation>Riskli tutar</translation>
+    </message>
+    <message>
+        <source>Case type</source>
+        <translation>Vaka türü</translation>
     </message>
     <message>
         <source>Due</source>
@@ -3800,47 +3840,12 @@
         <translation>Sağlayıcı</translation>
     </message>
     <message>
-        <source>Case type</source>
-        <translation>Vaka türü</translation>
-    </message>
-    <message>
         <source>Assignee</source>
         <translation>Sorumlu</translation>
     </message>
     <message>
         <source>Payment</source>
         <translation>Ödeme</translation>
-    </message>
-</context>
-<context>
-    <name>CaseFilter</name>
-    <message>
-        <source>Critical</source>
-        <translation>Kritik</translation>
-    </message>
-    <message>
-        <source>Duplicate charges</source>
-        <translation>Mükerrer tahsilatlar</translation>
-    </message>
-    <message>
-        <source>Missing payouts</source>
-        <translation>Gelmeyen hakedişler</translation>
-    </message>
-    <message>
-        <source>Case type</source>
-        <translation>Vaka türü</translation>
-    </message>
-    <message>
-        <source>Severity</source>
-        <translation>Önem</translation>
-    </message>
-    <message>
-        <source>Warning</source>
-        <translation>Uyarı</translation>
-    </message>
-    <message>
-        <source>Critical cases</source>
-        <translation>Kritik vakalar</translation>
     </message>
 </context>
 <context>
@@ -6286,14 +6291,32 @@
     </message>
 </context>
 <context>
-    <name>EntryColumns</name>
+    <name>EntryList</name>
+    <message numerus="yes">
+        <source>%n accounts</source>
+        <translation>
+            <numerusform>%n hesap</numerusform>
+        </translation>
+    </message>
     <message>
         <source>Time</source>
         <translation>Zaman</translation>
     </message>
     <message>
         <source>Entry</source>
-        <translation>Tür</translation>
+        <translation>Kayıt no</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>Kayıt</translation>
+    </message>
+    <message>
+        <source>Invoice or reference</source>
+        <translation>Fatura veya referans</translation>
+    </message>
+    <message>
+        <source>Counterparty</source>
+        <translation>Karşı hesap</translation>
     </message>
     <message>
         <source>Debit</source>
@@ -6306,18 +6329,6 @@
     <message>
         <source>Balance</source>
         <translation>Bakiye</translation>
-    </message>
-    <message>
-        <source>Counterparty</source>
-        <translation>Karşı hesap</translation>
-    </message>
-    <message>
-        <source>Record</source>
-        <translation>Kayıt</translation>
-    </message>
-    <message>
-        <source>Invoice or reference</source>
-        <translation>Fatura veya referans</translation>
     </message>
 </context>
 <context>
@@ -6656,26 +6667,18 @@
     </message>
 </context>
 <context>
-    <name>FileRowColumns</name>
+    <name>FileRows</name>
     <message>
         <source>Line</source>
         <translation>Satır</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
     </message>
     <message>
         <source>Invoice</source>
         <translation>Fatura</translation>
     </message>
     <message>
-        <source>Reference</source>
-        <translation>Referans</translation>
-    </message>
-    <message>
-        <source>Difference</source>
-        <translation>Fark</translation>
+        <source>Amount</source>
+        <translation>Tutar</translation>
     </message>
     <message>
         <source>Type</source>
@@ -6684,6 +6687,14 @@
     <message>
         <source>Matched by</source>
         <translation>Eşleşme</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Fark</translation>
     </message>
     <message>
         <source>Case type</source>
@@ -7027,6 +7038,108 @@
     </message>
 </context>
 <context>
+    <name>FilterFields</name>
+    <message>
+        <source>Created</source>
+        <translation>Oluşturma</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>Para birimi</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Assignee</source>
+        <translation>Sorumlu</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>Hesap</translation>
+    </message>
+</context>
+<context>
+    <name>FilterReader</name>
+    <message>
+        <source>A quotation mark is not closed.</source>
+        <translation>Bir tırnak işareti kapatılmamış.</translation>
+    </message>
+    <message>
+        <source>“%1” needs a value.</source>
+        <translation>“%1” için bir değer gerekli.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a field.</source>
+        <translation>“%1” geçerli bir alan değil.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a currency. Use a code such as TRY.</source>
+        <translation>“%1” bir para birimi değil. TRY gibi bir kod kullanın.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a complete ID.</source>
+        <translation>“%1” tam bir kimlik değil.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a value of this field. Use one of: %2.</source>
+        <translation>“%1” bu alanın değerlerinden biri değil. Şunlardan birini kullanın: %2.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a value of this field.</source>
+        <translation>“%1” bu alanın değerlerinden biri değil.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid amount. Use the format %2.</source>
+        <translation>“%1” geçerli bir tutar değil. %2 biçiminde girin.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an account number. Use 101 or 101..199.</source>
+        <translation>“%1” geçerli bir hesap numarası değil. Örnek: 101 veya 101..199.</translation>
+    </message>
+    <message>
+        <source>“%1” ends before it begins.</source>
+        <translation>“%1” aralığının sonu başından önce.</translation>
+    </message>
+    <message>
+        <source>The start date cannot be after the end date.</source>
+        <translation>Başlangıç tarihi bitiş tarihinden sonra olamaz.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a field. Use one of: %2.</source>
+        <translation>“%1” geçerli bir alan değil. Şunlardan birini kullanın: %2.</translation>
+    </message>
+    <message>
+        <source>“%1” repeats an earlier filter term.</source>
+        <translation>“%1” filtredeki başka bir koşulu tekrarlıyor.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid date. Use today, yesterday, 2026-03-05 or 2026-03-05T14:30.</source>
+        <translation>“%1” geçerli bir tarih değil. bugün, dün, 2026-03-05 veya 2026-03-05T14:30 yazın.</translation>
+    </message>
+    <message>
+        <source>Did you mean %1?</source>
+        <translation>%1 mi demek istediniz?</translation>
+    </message>
+    <message>
+        <source>(character %1)</source>
+        <translation>(karakter %1)</translation>
+    </message>
+</context>
+<context>
     <name>HandoverSource</name>
     <message>
         <source>Note</source>
@@ -7105,6 +7218,18 @@
     <message>
         <source>Hidden for your role.</source>
         <translation>Görüntüleme yetkiniz yok.</translation>
+    </message>
+    <message>
+        <source>Opened</source>
+        <translation>Açılan</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <translation>Kapalı</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Notlar</translation>
     </message>
 </context>
 <context>
@@ -7923,34 +8048,6 @@
 <context>
     <name>MessageFilter</name>
     <message>
-        <source>“%1” is not a field. Use one of: %2.</source>
-        <translation>“%1” geçerli bir alan değil. Şunlardan birini kullanın: %2.</translation>
-    </message>
-    <message>
-        <source>“%1:” needs a value.</source>
-        <translation>“%1:” için bir değer girin.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a stage. Use one of: %2.</source>
-        <translation>“%1” geçerli bir aşama değil. Şunlardan birini kullanın: %2.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a message type, such as payment.completed.</source>
-        <translation>“%1” geçerli bir mesaj türü değil. Örnek: payment.completed.</translation>
-    </message>
-    <message>
-        <source>A quotation mark is not closed.</source>
-        <translation>Bir tırnak işareti kapanmamış.</translation>
-    </message>
-    <message>
-        <source>“%1:” can be used only once.</source>
-        <translation>“%1:” yalnızca bir kez kullanılabilir.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a complete payment ID.</source>
-        <translation>“%1” tam bir ödeme kimliği değil.</translation>
-    </message>
-    <message>
         <source>Stage</source>
         <translation>Aşama</translation>
     </message>
@@ -7967,16 +8064,8 @@
         <translation>Webhook</translation>
     </message>
     <message>
-        <source>Merchant</source>
-        <translation>İşyeri</translation>
-    </message>
-    <message>
         <source>Type</source>
         <translation>Tür</translation>
-    </message>
-    <message>
-        <source>Invoice</source>
-        <translation>Fatura</translation>
     </message>
     <message>
         <source>Payment ID</source>
@@ -7997,6 +8086,10 @@
     <message>
         <source>Not yet at the broker</source>
         <translation>Kuyruğa henüz iletilmeyenler</translation>
+    </message>
+    <message>
+        <source>Filter, for example %1</source>
+        <translation>Filtre, örneğin %1</translation>
     </message>
 </context>
 <context>
@@ -8829,74 +8922,11 @@
     </message>
 </context>
 <context>
-    <name>PaymentColumns</name>
-    <message>
-        <source>Payment</source>
-        <translation>Ödeme</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Created</source>
-        <translation>Oluşturma</translation>
-    </message>
-    <message>
-        <source>Invoice</source>
-        <translation>Fatura</translation>
-    </message>
-    <message>
-        <source>Merchant</source>
-        <translation>İşyeri</translation>
-    </message>
-    <message>
-        <source>Customer</source>
-        <translation>Müşteri</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Account</source>
-        <translation>Hesap</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>Tür</translation>
-    </message>
+    <name>PaymentFilter</name>
     <message>
         <source>Status</source>
         <translation>Durum</translation>
     </message>
-    <message>
-        <source>Idempotency key</source>
-        <translation>Anahtar</translation>
-    </message>
-    <message>
-        <source>Refunded</source>
-        <translation>İade edildi</translation>
-    </message>
-    <message>
-        <source>Net paid</source>
-        <translation>Net ödenen</translation>
-    </message>
-    <message>
-        <source>Expires</source>
-        <translation>Süre sonu</translation>
-    </message>
-    <message>
-        <source>Decline reason</source>
-        <translation>Ret nedeni</translation>
-    </message>
-    <message>
-        <source>Decline code</source>
-        <translation>Ret kodu</translation>
-    </message>
-</context>
-<context>
-    <name>PaymentControls</name>
     <message>
         <source>Fully refunded</source>
         <translation>Tam iade</translation>
@@ -8910,6 +8940,46 @@
         <translation>Süresi doluyor</translation>
     </message>
     <message>
+        <source>Authorizations that expire soon</source>
+        <translation>Süresi dolmak üzere olan provizyonlar</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Bugün</translation>
+    </message>
+    <message>
+        <source>Failed today</source>
+        <translation>Bugün başarısız olanlar</translation>
+    </message>
+    <message>
+        <source>Waiting for the customer</source>
+        <translation>Müşteriyi bekleyenler</translation>
+    </message>
+    <message>
+        <source>Unknown outcome</source>
+        <translation>Sonucu belirsiz olanlar</translation>
+    </message>
+    <message>
+        <source>With an open case</source>
+        <translation>Açık vakası olanlar</translation>
+    </message>
+    <message>
+        <source>Slow provider responses today</source>
+        <translation>Bugünkü yavaş sağlayıcı yanıtları</translation>
+    </message>
+    <message>
+        <source>Completed yesterday</source>
+        <translation>Dünün tamamlananları</translation>
+    </message>
+    <message>
+        <source>Refunded payments of the last 30 days</source>
+        <translation>Son 30 günün iade edilen ödemeleri</translation>
+    </message>
+    <message>
+        <source>Disputed</source>
+        <translation>İtiraz edilen</translation>
+    </message>
+    <message>
         <source>Yes</source>
         <translation>Evet</translation>
     </message>
@@ -8918,52 +8988,12 @@
         <translation>Hayır</translation>
     </message>
     <message>
-        <source>Status</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>Created</source>
-        <translation>Oluşturma</translation>
-    </message>
-    <message>
-        <source>Merchant</source>
-        <translation>İşyeri</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Currency</source>
-        <translation>Para birimi</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Maximum amount</source>
-        <translation>En yüksek tutar</translation>
-    </message>
-    <message>
-        <source>Invoice</source>
-        <translation>Fatura</translation>
-    </message>
-    <message>
-        <source>Account</source>
-        <translation>Hesap</translation>
-    </message>
-    <message>
         <source>Decline code</source>
         <translation>Ret kodu</translation>
     </message>
     <message>
         <source>Refunded</source>
-        <translation>İade edilen</translation>
-    </message>
-    <message>
-        <source>Disputed</source>
-        <translation>İtiraz edilen</translation>
+        <translation>İade tutarı</translation>
     </message>
     <message>
         <source>Checkout</source>
@@ -8982,8 +9012,8 @@
         <translation>Kritik</translation>
     </message>
     <message>
-        <source>Assignee</source>
-        <translation>Sorumlu</translation>
+        <source>field:value, for example state:unknown or amount&gt;%1</source>
+        <translation>alan:değer, örneğin state:belirsiz veya amount&gt;%1</translation>
     </message>
 </context>
 <context>
@@ -9051,22 +9081,6 @@
     <message>
         <source>An engine</source>
         <translation>Bir motor</translation>
-    </message>
-    <message>
-        <source> (character %1)</source>
-        <translation> (%1. karakter)</translation>
-    </message>
-    <message>
-        <source> Did you mean %1?</source>
-        <translation> %1 mi demek istediniz?</translation>
-    </message>
-    <message>
-        <source>“%1” is not a field.</source>
-        <translation>“%1” geçerli bir alan değil.</translation>
-    </message>
-    <message>
-        <source>A quotation mark is not closed.</source>
-        <translation>Bir tırnak işareti kapanmamış.</translation>
     </message>
     <message>
         <source>not sent</source>
@@ -9438,30 +9452,6 @@
         <translation>Veri kaybından sonra yeniden oluşturuldu</translation>
     </message>
     <message>
-        <source>“%1” is not a status.</source>
-        <translation>“%1” geçerli bir durum değil.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a valid amount. Use the format %2.</source>
-        <translation>“%1” geçerli bir tutar değil. %2 biçiminde girin.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a valid date. Use today, yesterday or 2026-03-05.</source>
-        <translation>“%1” geçerli bir tarih değil. today, yesterday veya 2026-03-05 yazın.</translation>
-    </message>
-    <message>
-        <source>“%1” is not an account number. Use 101 or 101..199.</source>
-        <translation>“%1” geçerli bir hesap numarası değil. Örnek: 101 veya 101..199.</translation>
-    </message>
-    <message>
-        <source>“%1” repeats an earlier filter term.</source>
-        <translation>“%1” filtredeki başka bir koşulu tekrarlıyor.</translation>
-    </message>
-    <message>
-        <source>“%1:” needs a value.</source>
-        <translation>“%1:” için bir değer girin.</translation>
-    </message>
-    <message>
         <source>The provider&apos;s response has no outcome (%1)</source>
         <translation>Sağlayıcının yanıtı sonuç içermiyor (%1)</translation>
     </message>
@@ -9815,26 +9805,6 @@
     <message>
         <source>Its invoice or reference was already used, returned 409</source>
         <translation>Faturası veya referansı daha önce kullanılmış, 409 döndü</translation>
-    </message>
-    <message>
-        <source>“%1” is not a complete ID.</source>
-        <translation>“%1” tam bir kimlik değil.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a currency. Use a code such as TRY.</source>
-        <translation>“%1” bir para birimi değil. TRY gibi bir kod kullanın.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a value of this field. Use one of: %2.</source>
-        <translation>“%1” bu alanın değerlerinden biri değil. Şunlardan birini kullanın: %2.</translation>
-    </message>
-    <message>
-        <source>“%1” ends before it begins.</source>
-        <translation>“%1” aralığının sonu başından önce.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a value of this field.</source>
-        <translation>“%1” bu alanın değerlerinden biri değil.</translation>
     </message>
     <message>
         <source>Marked as authorized, with maker-checker approval</source>
@@ -10202,16 +10172,20 @@
         <translation>Sonuçlanan</translation>
     </message>
     <message>
-        <source>Type</source>
-        <translation>Tür</translation>
-    </message>
-    <message>
         <source>Parked messages</source>
         <translation>Askıdaki mesajlar</translation>
     </message>
     <message>
         <source>Resolved cases</source>
         <translation>Çözülen vakalar</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filtre</translation>
     </message>
 </context>
 <context>
@@ -10378,29 +10352,6 @@
     </message>
 </context>
 <context>
-    <name>ProfileColumns</name>
-    <message>
-        <source>Profile</source>
-        <translation>Profil</translation>
-    </message>
-    <message>
-        <source>Version</source>
-        <translation>Sürüm</translation>
-    </message>
-    <message>
-        <source>Changed by</source>
-        <translation>Değiştiren</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>Description</source>
-        <translation>Açıklama</translation>
-    </message>
-</context>
-<context>
     <name>ProfileWords</name>
     <message>
         <source>save the profile %1</source>
@@ -10421,6 +10372,26 @@
     <message>
         <source>Not validated</source>
         <translation>Doğrulanmadı</translation>
+    </message>
+    <message>
+        <source>Profile</source>
+        <translation>Profil</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Açıklama</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Sürüm</translation>
+    </message>
+    <message>
+        <source>Changed by</source>
+        <translation>Değiştiren</translation>
     </message>
 </context>
 <context>
@@ -10592,6 +10563,10 @@
         <source>Metrics</source>
         <translation>Metrikler</translation>
     </message>
+    <message>
+        <source>Setup</source>
+        <translation>Tanımlar</translation>
+    </message>
 </context>
 <context>
     <name>RangeExport</name>
@@ -10731,23 +10706,23 @@
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Line %1: %2</source>
+        <source>line %1: %2</source>
         <translation>Satır %1: %2</translation>
     </message>
     <message>
-        <source>Column %1: %2</source>
+        <source>column %1: %2</source>
         <translation>%1 sütunu: %2</translation>
     </message>
     <message>
-        <source>Sheet &quot;%1&quot;: %2</source>
+        <source>sheet &quot;%1&quot;: %2</source>
         <translation>&quot;%1&quot; sayfası: %2</translation>
     </message>
     <message>
-        <source>Cell %1 %2</source>
+        <source>cell %1 %2</source>
         <translation>%1 hücresi %2</translation>
     </message>
     <message>
-        <source>In a transaction detail: %1</source>
+        <source>in a transaction detail: %1</source>
         <translation>İşlem ayrıntısında: %1</translation>
     </message>
     <message>
@@ -10759,87 +10734,87 @@
         <translation>%1, %2</translation>
     </message>
     <message>
-        <source>Cannot read the file: %1</source>
+        <source>cannot read the file: %1</source>
         <translation>Dosya okunamıyor: %1</translation>
     </message>
     <message>
-        <source>Cannot read the gzip file: out of memory</source>
+        <source>cannot read the gzip file: out of memory</source>
         <translation>gzip dosyası okunamıyor: bellek yetersiz</translation>
     </message>
     <message>
-        <source>The gzip file is truncated</source>
+        <source>the gzip file is truncated</source>
         <translation>gzip dosyası eksik</translation>
     </message>
     <message>
-        <source>The gzip file is damaged: %1</source>
+        <source>the gzip file is damaged: %1</source>
         <translation>gzip dosyası bozuk: %1</translation>
     </message>
     <message>
-        <source>The zip archive is damaged</source>
+        <source>the zip archive is damaged</source>
         <translation>Zip arşivi bozuk</translation>
     </message>
     <message>
-        <source>The zip archive has no files</source>
+        <source>the zip archive has no files</source>
         <translation>Zip arşivinde dosya yok</translation>
     </message>
     <message>
-        <source>The zip archive has %1 entries; the limit is %2</source>
+        <source>the zip archive has %1 entries; the limit is %2</source>
         <translation>Zip arşivinde %1 öğe var; sınır %2</translation>
     </message>
     <message>
-        <source>The zip archive has a path that points outside it</source>
+        <source>the zip archive has a path that points outside it</source>
         <translation>Zip arşivinde arşiv dışını gösteren bir yol var</translation>
     </message>
     <message>
-        <source>The zip archive has a password</source>
+        <source>the zip archive has a password</source>
         <translation>Zip arşivi parola korumalı</translation>
     </message>
     <message>
-        <source>A file in the zip archive cannot be unpacked</source>
+        <source>a file in the zip archive cannot be unpacked</source>
         <translation>Zip arşivindeki bir dosya açılamıyor</translation>
     </message>
     <message>
-        <source>This is not a regular file</source>
+        <source>this is not a regular file</source>
         <translation>Bu normal bir dosya değil</translation>
     </message>
     <message>
-        <source>The file is empty</source>
+        <source>the file is empty</source>
         <translation>Dosya boş</translation>
     </message>
     <message>
-        <source>The file is larger than %1 bytes</source>
+        <source>the file is larger than %1 bytes</source>
         <translation>Dosya %1 bayt sınırını aşıyor</translation>
     </message>
     <message>
-        <source>The unpacked content is larger than %1 bytes</source>
+        <source>the unpacked content is larger than %1 bytes</source>
         <translation>Açılan içerik %1 bayt sınırını aşıyor</translation>
     </message>
     <message>
-        <source>The file unpacks to more than %1 times its size</source>
+        <source>the file unpacks to more than %1 times its size</source>
         <translation>Dosya açıldığında boyutunun %1 katını aşıyor</translation>
     </message>
     <message>
-        <source>A workbook or archive inside an archive cannot be read; unpack it first</source>
+        <source>a workbook or archive inside an archive cannot be read; unpack it first</source>
         <translation>Arşiv içindeki çalışma kitabı veya arşiv okunamaz; önce arşivden çıkarın</translation>
     </message>
     <message>
-        <source>The archive&apos;s files need different profiles: %1 (%2) and %3 (%4); import them separately</source>
+        <source>the archive&apos;s files need different profiles: %1 (%2) and %3 (%4); import them separately</source>
         <translation>Arşivdeki dosyalar farklı profiller gerektiriyor: %1 (%2) ve %3 (%4); ayrı ayrı içe aktarın</translation>
     </message>
     <message>
-        <source>The archive&apos;s %1 total is too large</source>
+        <source>the archive&apos;s %1 total is too large</source>
         <translation>Arşivin %1 toplamı çok büyük</translation>
     </message>
     <message>
-        <source>The line is longer than 1 MiB</source>
+        <source>the line is longer than 1 MiB</source>
         <translation>Satır 1 MiB sınırını aşıyor</translation>
     </message>
     <message>
-        <source>The text is not valid %1</source>
+        <source>the text is not valid %1</source>
         <translation>Metin geçerli %1 kodlamasında değil</translation>
     </message>
     <message>
-        <source>The workbook is protected by a password; save a copy without one</source>
+        <source>the workbook is protected by a password; save a copy without one</source>
         <translation>Çalışma kitabı parola korumalı; parolasız bir kopyasını kaydedin</translation>
     </message>
     <message>
@@ -10867,71 +10842,71 @@
         <translation>Dosya bir ofis belgesi, ancak .xlsx çalışma kitabı değil</translation>
     </message>
     <message>
-        <source>The workbook has more than %1 parts</source>
+        <source>the workbook has more than %1 parts</source>
         <translation>Çalışma kitabında en çok %1 bölüm olabilir</translation>
     </message>
     <message>
-        <source>The workbook has more than %1 sheets</source>
+        <source>the workbook has more than %1 sheets</source>
         <translation>Çalışma kitabında en çok %1 sayfa olabilir</translation>
     </message>
     <message>
-        <source>The workbook has more than %1 cell styles</source>
+        <source>the workbook has more than %1 cell styles</source>
         <translation>Çalışma kitabında en çok %1 hücre stili olabilir</translation>
     </message>
     <message>
-        <source>The workbook has a cell of more than %1 bytes</source>
+        <source>the workbook has a cell of more than %1 bytes</source>
         <translation>Çalışma kitabında %1 bayt sınırını aşan bir hücre var</translation>
     </message>
     <message>
-        <source>The workbook&apos;s shared strings are larger than %1 bytes; export a shorter period, or save the sheet as CSV</source>
+        <source>the workbook&apos;s shared strings are larger than %1 bytes; export a shorter period, or save the sheet as CSV</source>
         <translation>Çalışma kitabındaki metinler %1 bayt sınırını aşıyor; daha kısa bir dönemi dışa aktarın veya sayfayı CSV olarak kaydedin</translation>
     </message>
     <message>
-        <source>The workbook has no visible worksheet</source>
+        <source>the workbook has no visible worksheet</source>
         <translation>Çalışma kitabında görünür sayfa yok</translation>
     </message>
     <message>
-        <source>The workbook has a DTD in %1, which is not allowed</source>
+        <source>the workbook has a DTD in %1, which is not allowed</source>
         <translation>Çalışma kitabının %1 bölümünde izin verilmeyen bir DTD var</translation>
     </message>
     <message>
-        <source>The workbook is damaged (%1): %2</source>
+        <source>the workbook is damaged (%1): %2</source>
         <translation>Çalışma kitabı bozuk (%1): %2</translation>
     </message>
     <message>
-        <source>A name is longer than %1 bytes</source>
+        <source>a name is longer than %1 bytes</source>
         <translation>Bir ad %1 bayt sınırını aşıyor</translation>
     </message>
     <message>
-        <source>A sheet has no content</source>
+        <source>a sheet has no content</source>
         <translation>Bir sayfanın içeriği yok</translation>
     </message>
     <message>
-        <source>A sheet has no unique name</source>
+        <source>a sheet has no unique name</source>
         <translation>Bir sayfanın adı boş veya mükerrer</translation>
     </message>
     <message>
-        <source>The workbook has no visible sheet &quot;%1&quot;; its sheets are %2</source>
+        <source>the workbook has no visible sheet &quot;%1&quot;; its sheets are %2</source>
         <translation>Çalışma kitabında &quot;%1&quot; adlı görünür sayfa yok; mevcut sayfalar: %2</translation>
     </message>
     <message>
-        <source>The sheet is empty</source>
+        <source>the sheet is empty</source>
         <translation>Sayfa boş</translation>
     </message>
     <message>
-        <source>The workbook&apos;s visible sheets are empty</source>
+        <source>the workbook&apos;s visible sheets are empty</source>
         <translation>Çalışma kitabının görünür sayfaları boş</translation>
     </message>
     <message>
-        <source>The sheet &quot;%1&quot; is not part of this import</source>
+        <source>the sheet &quot;%1&quot; is not part of this import</source>
         <translation>&quot;%1&quot; sayfası bu içe aktarmaya dahil değil</translation>
     </message>
     <message>
-        <source>A sheet was named, but the file is not an .xlsx workbook</source>
+        <source>a sheet was named, but the file is not an .xlsx workbook</source>
         <translation>Sayfa adı verildi, ancak dosya .xlsx çalışma kitabı değil</translation>
     </message>
     <message>
-        <source>The profile %1 reads only the sheet &quot;%2&quot;; name this sheet to import it</source>
+        <source>the profile %1 reads only the sheet &quot;%2&quot;; name this sheet to import it</source>
         <translation>%1 profili yalnızca &quot;%2&quot; sayfasını okur; bu sayfayı aktarmak için adını seçin</translation>
     </message>
     <message>
@@ -10943,15 +10918,15 @@
         <translation>%1 sayfalarının hiçbiri okunamıyor. %2</translation>
     </message>
     <message>
-        <source>The sheet has more than %1 rows</source>
+        <source>the sheet has more than %1 rows</source>
         <translation>Sayfada en çok %1 satır olabilir</translation>
     </message>
     <message>
-        <source>The row after row %1 is out of order</source>
+        <source>the row after row %1 is out of order</source>
         <translation>%1. satırdan sonraki satırın sırası hatalı</translation>
     </message>
     <message>
-        <source>The cells of row %1 are out of order</source>
+        <source>the cells of row %1 are out of order</source>
         <translation>%1. satırdaki hücrelerin sırası hatalı</translation>
     </message>
     <message>
@@ -10979,35 +10954,35 @@
         <translation>sayı türünde, ancak sayı içermiyor</translation>
     </message>
     <message>
-        <source>Invalid XML: %1</source>
+        <source>invalid XML: %1</source>
         <translation>Geçersiz XML: %1</translation>
     </message>
     <message>
-        <source>A tag or text is larger than 1 MiB</source>
+        <source>a tag or text is larger than 1 MiB</source>
         <translation>Bir etiket veya metin 1 MiB sınırını aşıyor</translation>
     </message>
     <message>
-        <source>Elements are nested more than %1 deep</source>
+        <source>elements are nested more than %1 deep</source>
         <translation>Öğeler %1 düzeyden fazla iç içe</translation>
     </message>
     <message>
-        <source>The document has a DTD, which is not allowed</source>
+        <source>the document has a DTD, which is not allowed</source>
         <translation>Belgede izin verilmeyen bir DTD var</translation>
     </message>
     <message>
-        <source>The document has an entity reference, which is not allowed</source>
+        <source>the document has an entity reference, which is not allowed</source>
         <translation>Belgede izin verilmeyen bir varlık başvurusu var</translation>
     </message>
     <message>
-        <source>The encoding &quot;%1&quot; is not supported</source>
+        <source>the encoding &quot;%1&quot; is not supported</source>
         <translation>&quot;%1&quot; karakter kodlaması desteklenmiyor</translation>
     </message>
     <message>
-        <source>A text is larger than 64 KiB</source>
+        <source>a text is larger than 64 KiB</source>
         <translation>Bir metin 64 KiB sınırını aşıyor</translation>
     </message>
     <message>
-        <source>The document is truncated</source>
+        <source>the document is truncated</source>
         <translation>Belge eksik</translation>
     </message>
     <message>
@@ -11023,31 +10998,31 @@
         <translation>Bu dosyayı tanıyan bir profil yok (%1). Dosya bir tabloysa sütunlarını eşleyin</translation>
     </message>
     <message>
-        <source>More than one profile fits the header (%1, %2); choose one</source>
+        <source>more than one profile fits the header (%1, %2); choose one</source>
         <translation>Başlığa birden çok profil uyuyor (%1, %2); birini seçin</translation>
     </message>
     <message>
-        <source>There is no profile for %1</source>
+        <source>there is no profile for %1</source>
         <translation>%1 biçimi için profil yok</translation>
     </message>
     <message>
-        <source>There is no profile &quot;%1&quot;; use a .toml file or one of %2</source>
+        <source>there is no profile &quot;%1&quot;; use a .toml file or one of %2</source>
         <translation>&quot;%1&quot; adlı profil yok; bir .toml dosyası veya şunlardan birini kullanın: %2</translation>
     </message>
     <message>
-        <source>The profile %1 cannot be read</source>
+        <source>the profile %1 cannot be read</source>
         <translation>%1 profili okunamıyor</translation>
     </message>
     <message>
-        <source>The profile %1 does not read tables</source>
+        <source>the profile %1 does not read tables</source>
         <translation>%1 profili tablo okumaz</translation>
     </message>
     <message>
-        <source>The file is not a table; only CSV files and workbooks have columns to map</source>
+        <source>the file is not a table; only CSV files and workbooks have columns to map</source>
         <translation>Dosya bir tablo değil; yalnızca CSV dosyalarının ve çalışma kitaplarının sütunları eşlenebilir</translation>
     </message>
     <message>
-        <source>The table has more than %1 columns</source>
+        <source>the table has more than %1 columns</source>
         <translation>Tabloda en çok %1 sütun olabilir</translation>
     </message>
     <message>
@@ -11107,7 +11082,7 @@
         <translation>reversed_kinds için iki tarafta da bir satır türü gerekir</translation>
     </message>
     <message>
-        <source>A control needs equals or prefix</source>
+        <source>a control needs equals or prefix</source>
         <translation>Her control için equals veya prefix gerekir</translation>
     </message>
     <message>
@@ -11119,15 +11094,15 @@
         <translation>&quot;%1&quot; bir para birimi koduna eşlenmelidir</translation>
     </message>
     <message>
-        <source>A zone must be an offset in seconds</source>
+        <source>a zone must be an offset in seconds</source>
         <translation>Saat dilimi, saniye cinsinden fark olarak yazılmalıdır</translation>
     </message>
     <message>
-        <source>Controls are written as [[control]]</source>
+        <source>controls are written as [[control]]</source>
         <translation>Kontrol kayıtları [[control]] biçiminde yazılır</translation>
     </message>
     <message>
-        <source>The charset &quot;%1&quot; is not supported</source>
+        <source>the charset &quot;%1&quot; is not supported</source>
         <translation>&quot;%1&quot; karakter kodlaması desteklenmiyor</translation>
     </message>
     <message>
@@ -11155,11 +11130,11 @@
         <translation>columns.required içindeki %1 için sütun tanımlanmamış</translation>
     </message>
     <message>
-        <source>Set currency, or map a currency column</source>
+        <source>set currency, or map a currency column</source>
         <translation>Para birimini (currency) belirtin veya bir para birimi sütunu eşleyin</translation>
     </message>
     <message>
-        <source>Without a type column, kinds.other must give the line kind</source>
+        <source>without a type column, kinds.other must give the line kind</source>
         <translation>İşlem türü sütunu yoksa satır türü kinds.other ile belirtilmelidir</translation>
     </message>
     <message>
@@ -11167,7 +11142,7 @@
         <translation>original_gross ve original_currency birlikte tanımlanmalıdır</translation>
     </message>
     <message>
-        <source>The columns for the sign rule are missing</source>
+        <source>the columns for the sign rule are missing</source>
         <translation>İşaret kuralının gerektirdiği sütunlar eksik</translation>
     </message>
     <message>
@@ -11175,7 +11150,7 @@
         <translation>sign = &quot;letter&quot; için direction sütunu gerekir</translation>
     </message>
     <message>
-        <source>The profile has no date format</source>
+        <source>the profile has no date format</source>
         <translation>Profilde tarih biçimi yok</translation>
     </message>
     <message>
@@ -11187,7 +11162,7 @@
         <translation>üs değeri geçersiz</translation>
     </message>
     <message>
-        <source>The amount is too large</source>
+        <source>the amount is too large</source>
         <translation>Tutar çok büyük</translation>
     </message>
     <message>
@@ -11211,11 +11186,11 @@
         <translation>nokta</translation>
     </message>
     <message>
-        <source>The amount is missing</source>
+        <source>the amount is missing</source>
         <translation>Tutar eksik</translation>
     </message>
     <message>
-        <source>The amount is negative</source>
+        <source>the amount is negative</source>
         <translation>Tutar negatif</translation>
     </message>
     <message>
@@ -11243,15 +11218,15 @@
         <translation>Satırda hem borç hem alacak (%1) var</translation>
     </message>
     <message>
-        <source>Gross %1 less fee %2 is not net %3</source>
+        <source>gross %1 less fee %2 is not net %3</source>
         <translation>Brüt (%1) ile komisyonun (%2) farkı net tutarı (%3) vermiyor</translation>
     </message>
     <message>
-        <source>Not an ISO 4217 currency code in upper case</source>
+        <source>not an ISO 4217 currency code in upper case</source>
         <translation>Büyük harfli bir ISO 4217 para birimi kodu değil</translation>
     </message>
     <message>
-        <source>The amounts are in different currencies</source>
+        <source>the amounts are in different currencies</source>
         <translation>Tutarların para birimleri farklı</translation>
     </message>
     <message>
@@ -11267,7 +11242,7 @@
         <translation>%1, tutar sütununun başlığındaki para birimi değil</translation>
     </message>
     <message>
-        <source>The currency is missing</source>
+        <source>the currency is missing</source>
         <translation>Para birimi eksik</translation>
     </message>
     <message>
@@ -11283,7 +11258,7 @@
         <translation>&quot;%1&quot;: saat geçersiz</translation>
     </message>
     <message>
-        <source>The date is missing</source>
+        <source>the date is missing</source>
         <translation>Tarih eksik</translation>
     </message>
     <message>
@@ -11291,7 +11266,7 @@
         <translation>%1 belirsiz: gün ve ay sırası önceki tarihlerden farklı</translation>
     </message>
     <message>
-        <source>The date %1 is ambiguous: it could be %2 (day first) or %3 (month first)</source>
+        <source>the date %1 is ambiguous: it could be %2 (day first) or %3 (month first)</source>
         <translation>%1 tarihi belirsiz: %2 (önce gün) veya %3 (önce ay) olabilir</translation>
     </message>
     <message>
@@ -11303,71 +11278,71 @@
         <translation>&quot;%1&quot; geçerli bir gün veya dönem değil</translation>
     </message>
     <message>
-        <source>The period ends before it begins</source>
+        <source>the period ends before it begins</source>
         <translation>Dönemin bitişi başlangıcından önce</translation>
     </message>
     <message>
-        <source>This header lacks %1</source>
+        <source>this header lacks %1</source>
         <translation>Başlıkta eksik sütunlar: %1</translation>
     </message>
     <message>
-        <source>No header of the profile %1 was found; missing columns: %2</source>
+        <source>no header of the profile %1 was found; missing columns: %2</source>
         <translation>%1 profilinin başlık satırı bulunamadı; eksik sütunlar: %2</translation>
     </message>
     <message>
-        <source>A data row comes before the header</source>
+        <source>a data row comes before the header</source>
         <translation>Başlıktan önce bir veri satırı var</translation>
     </message>
     <message>
-        <source>The row has %1 cells, but the header has %2</source>
+        <source>the row has %1 cells, but the header has %2</source>
         <translation>Satırda %1, başlıkta %2 hücre var</translation>
     </message>
     <message>
-        <source>The row has more than 1000 cells</source>
+        <source>the row has more than 1000 cells</source>
         <translation>Satırda en çok 1000 hücre olabilir</translation>
     </message>
     <message>
-        <source>The row contains a NUL character</source>
+        <source>the row contains a NUL character</source>
         <translation>Satırda NUL karakteri var</translation>
     </message>
     <message>
-        <source>A line follows the end-of-file record</source>
+        <source>a line follows the end-of-file record</source>
         <translation>Dosya sonu kaydından sonra satır var</translation>
     </message>
     <message>
-        <source>An unquoted cell contains a quotation mark</source>
+        <source>an unquoted cell contains a quotation mark</source>
         <translation>Tırnaksız bir hücrede tırnak işareti var</translation>
     </message>
     <message>
-        <source>Text follows a closing quotation mark</source>
+        <source>text follows a closing quotation mark</source>
         <translation>Kapanan tırnaktan sonra metin var</translation>
     </message>
     <message>
-        <source>A record is larger than 1 MiB; check for an unclosed quotation mark</source>
+        <source>a record is larger than 1 MiB; check for an unclosed quotation mark</source>
         <translation>Bir kayıt 1 MiB sınırını aşıyor; kapanmamış tırnak işareti olabilir</translation>
     </message>
     <message>
-        <source>A quotation mark is not closed before the end of the file</source>
+        <source>a quotation mark is not closed before the end of the file</source>
         <translation>Dosya, tırnak işareti kapanmadan bitiyor</translation>
     </message>
     <message>
-        <source>The record type %1 is not in the profile</source>
+        <source>the record type %1 is not in the profile</source>
         <translation>%1 kayıt türü profilde yok</translation>
     </message>
     <message>
-        <source>The status %1 is not in the profile</source>
+        <source>the status %1 is not in the profile</source>
         <translation>%1 durumu profilde yok</translation>
     </message>
     <message>
-        <source>The type %1 is not in the profile</source>
+        <source>the type %1 is not in the profile</source>
         <translation>%1 işlem türü profilde yok</translation>
     </message>
     <message>
-        <source>The type %1 contradicts %2</source>
+        <source>the type %1 contradicts %2</source>
         <translation>%1 işlem türü %2 ile çelişiyor</translation>
     </message>
     <message>
-        <source>The time zone %1 is not in the profile</source>
+        <source>the time zone %1 is not in the profile</source>
         <translation>%1 saat dilimi profilde yok</translation>
     </message>
     <message>
@@ -11375,19 +11350,19 @@
         <translation>%1 geçerli bir taksit sayısı değil</translation>
     </message>
     <message>
-        <source>There is no instalment %1 of %2</source>
+        <source>there is no instalment %1 of %2</source>
         <translation>%2 taksitli işlemde %1. taksit olamaz</translation>
     </message>
     <message>
-        <source>The reference %1 was damaged by a spreadsheet; import the original file</source>
+        <source>the reference %1 was damaged by a spreadsheet; import the original file</source>
         <translation>%1 referansı tablo programında bozulmuş; özgün dosyayı içe aktarın</translation>
     </message>
     <message>
-        <source>The reference is longer than 512 characters</source>
+        <source>the reference is longer than 512 characters</source>
         <translation>Referans 512 karakterden uzun</translation>
     </message>
     <message>
-        <source>No column identifies the charges; export the file again with one of the columns %1</source>
+        <source>no column identifies the charges; export the file again with one of the columns %1</source>
         <translation>Tahsilatları tanımlayan bir sütun yok; dosyayı şu sütunlardan biriyle yeniden dışa aktarın: %1</translation>
     </message>
     <message>
@@ -11395,11 +11370,11 @@
         <translation>Bilinmeyen sütun, okunmadı: %1</translation>
     </message>
     <message>
-        <source>Column %1 is not in the profile and may carry the %2 (value %3); map it or ignore it</source>
+        <source>column %1 is not in the profile and may carry the %2 (value %3); map it or ignore it</source>
         <translation>%1 sütunu profilde yok ve %2 bilgisi içeriyor olabilir (değer: %3); sütunu eşleyin veya yok sayın</translation>
     </message>
     <message>
-        <source>Preamble value %1 may carry the %2; map it or ignore it</source>
+        <source>preamble value %1 may carry the %2; map it or ignore it</source>
         <translation>Başlığın üstündeki %1 değeri %2 bilgisi içeriyor olabilir; eşleyin veya yok sayın</translation>
     </message>
     <message>
@@ -11411,43 +11386,43 @@
         <translation>Satır sayısı, %1</translation>
     </message>
     <message>
-        <source>Gross</source>
+        <source>gross</source>
         <translation>Brüt</translation>
     </message>
     <message>
-        <source>Gross credits</source>
+        <source>gross credits</source>
         <translation>Brüt alacak</translation>
     </message>
     <message>
-        <source>Gross debits</source>
+        <source>gross debits</source>
         <translation>Brüt borç</translation>
     </message>
     <message>
-        <source>Fee</source>
+        <source>fee</source>
         <translation>Komisyon</translation>
     </message>
     <message>
-        <source>Fee credits</source>
+        <source>fee credits</source>
         <translation>Komisyon alacağı</translation>
     </message>
     <message>
-        <source>Fee debits</source>
+        <source>fee debits</source>
         <translation>Komisyon borcu</translation>
     </message>
     <message>
-        <source>Net</source>
+        <source>net</source>
         <translation>Net</translation>
     </message>
     <message>
-        <source>Net credits</source>
+        <source>net credits</source>
         <translation>Net alacak</translation>
     </message>
     <message>
-        <source>Net debits</source>
+        <source>net debits</source>
         <translation>Net borç</translation>
     </message>
     <message>
-        <source>Total</source>
+        <source>total</source>
         <translation>Toplam</translation>
     </message>
     <message>
@@ -11455,31 +11430,31 @@
         <translation>Toplam (%1)</translation>
     </message>
     <message>
-        <source>Gross %1, which no total covers</source>
+        <source>gross %1, which no total covers</source>
         <translation>Toplamı beyan edilmeyen %1 brüt tutarı</translation>
     </message>
     <message>
-        <source>Payout %1</source>
+        <source>payout %1</source>
         <translation>Hakediş %1</translation>
     </message>
     <message>
-        <source>Closing balance of %1</source>
+        <source>closing balance of %1</source>
         <translation>Kapanış bakiyesi, %1</translation>
     </message>
     <message>
-        <source>Balance carried forward of %1</source>
+        <source>balance carried forward of %1</source>
         <translation>Devreden bakiye, %1</translation>
     </message>
     <message>
-        <source>Running balance</source>
+        <source>running balance</source>
         <translation>Yürüyen bakiye</translation>
     </message>
     <message>
-        <source>Count of %1</source>
+        <source>count of %1</source>
         <translation>%1 adedi</translation>
     </message>
     <message>
-        <source>Sum of %1</source>
+        <source>sum of %1</source>
         <translation>%1 toplamı</translation>
     </message>
     <message>
@@ -11495,15 +11470,15 @@
         <translation>Borç</translation>
     </message>
     <message>
-        <source>Control total of the %1</source>
+        <source>control total of the %1</source>
         <translation>Kontrol toplamı (%1)</translation>
     </message>
     <message>
-        <source>Records of the %1</source>
+        <source>records of the %1</source>
         <translation>Kayıt sayısı (%1)</translation>
     </message>
     <message>
-        <source>Parts of the %1</source>
+        <source>parts of the %1</source>
         <translation>Alt bölüm sayısı (%1)</translation>
     </message>
     <message>
@@ -11527,15 +11502,15 @@
         <translation>%1 satır okunamıyor</translation>
     </message>
     <message>
-        <source>The file has no rows to import and no total</source>
+        <source>the file has no rows to import and no total</source>
         <translation>Dosyada içe aktarılacak satır veya toplam yok</translation>
     </message>
     <message>
-        <source>The row is in %1, but its payment is in %2; export the file again with the columns %3</source>
+        <source>the row is in %1, but its payment is in %2; export the file again with the columns %3</source>
         <translation>Satırın para birimi %1, ödemenin para birimi ise %2; dosyayı şu sütunlarla yeniden dışa aktarın: %3</translation>
     </message>
     <message>
-        <source>The file has more than %1 empty lines</source>
+        <source>the file has more than %1 empty lines</source>
         <translation>Dosyada %1 adetten fazla boş satır var</translation>
     </message>
     <message>
@@ -11543,27 +11518,27 @@
         <translation>%1; fark %2 sütununda. Bu sütunu komisyon veya bloke tutarı olarak eşleyin</translation>
     </message>
     <message>
-        <source>The title %1 may state a status, so no row completes an Unknown payment or refund; map the columns and ignore it</source>
+        <source>the title %1 may state a status, so no row completes an Unknown payment or refund; map the columns and ignore it</source>
         <translation>%1 başlığı bir durum belirtiyor olabilir; bu yüzden hiçbir satır sonucu bilinmeyen bir ödemeyi veya iadeyi tamamlamaz. Sütunları eşleyin ve başlığı yok sayın</translation>
     </message>
     <message>
-        <source>The file has no end record; it may be truncated</source>
+        <source>the file has no end record; it may be truncated</source>
         <translation>Dosya sonu kaydı yok; dosya eksik olabilir</translation>
     </message>
     <message>
-        <source>The file declares two different periods</source>
+        <source>the file declares two different periods</source>
         <translation>Dosyada iki farklı dönem belirtilmiş</translation>
     </message>
     <message>
-        <source>A line is outside the file&apos;s period</source>
+        <source>a line is outside the file&apos;s period</source>
         <translation>Dosyanın dönemi dışında kalan bir satır var</translation>
     </message>
     <message>
-        <source>The file has too many payouts to validate</source>
+        <source>the file has too many payouts to validate</source>
         <translation>Dosyada doğrulanamayacak kadar çok hakediş var</translation>
     </message>
     <message>
-        <source>The file has more than 1000 payouts</source>
+        <source>the file has more than 1000 payouts</source>
         <translation>Dosyada en çok 1000 hakediş olabilir</translation>
     </message>
     <message>
@@ -11571,7 +11546,7 @@
         <translation>%1, bu hakedişin %2. satırdaki tutarından farklı</translation>
     </message>
     <message>
-        <source>A total is too large</source>
+        <source>a total is too large</source>
         <translation>Bir toplam çok büyük</translation>
     </message>
     <message>
@@ -11579,15 +11554,15 @@
         <translation>%1 geçerli bir adet değil</translation>
     </message>
     <message>
-        <source>A total cannot be read: %1</source>
+        <source>a total cannot be read: %1</source>
         <translation>Bir toplam okunamıyor: %1</translation>
     </message>
     <message>
-        <source>The running balance mixes two currencies</source>
+        <source>the running balance mixes two currencies</source>
         <translation>Yürüyen bakiyede iki farklı para birimi var</translation>
     </message>
     <message>
-        <source>Not checked: %1</source>
+        <source>not checked: %1</source>
         <translation>Kontrol edilmedi: %1</translation>
     </message>
     <message>
@@ -11611,19 +11586,19 @@
         <translation>%1 toplamı (para birimi belirtilmemiş)</translation>
     </message>
     <message>
-        <source>The statement has entries that cannot be read</source>
+        <source>the statement has entries that cannot be read</source>
         <translation>Ekstrede okunamayan hareketler var</translation>
     </message>
     <message>
-        <source>A balance cannot be read: %1</source>
+        <source>a balance cannot be read: %1</source>
         <translation>Bir bakiye okunamıyor: %1</translation>
     </message>
     <message>
-        <source>Two %1 balances in the same currency differ</source>
+        <source>two %1 balances in the same currency differ</source>
         <translation>Aynı para birimindeki iki %1 bakiyesi farklı</translation>
     </message>
     <message>
-        <source>The closing balance of %1 is not in the currency of the opening balance</source>
+        <source>the closing balance of %1 is not in the currency of the opening balance</source>
         <translation>%1 hesabının kapanış ve açılış bakiyeleri farklı para birimlerinde</translation>
     </message>
     <message>
@@ -11631,7 +11606,7 @@
         <translation>%1 için %2 bakiyesi yok</translation>
     </message>
     <message>
-        <source>The statement has no %1 balance</source>
+        <source>the statement has no %1 balance</source>
         <translation>Ekstrede %1 bakiyesi yok</translation>
     </message>
     <message>
@@ -11651,39 +11626,39 @@
         <translation>&quot;%1&quot; geçerli bir hareket durumu değil</translation>
     </message>
     <message>
-        <source>An entry of %1 has details that total %2</source>
+        <source>an entry of %1 has details that total %2</source>
         <translation>%1 tutarlı hareketin ayrıntı toplamı %2</translation>
     </message>
     <message>
-        <source>No message starts in the first MiB</source>
+        <source>no message starts in the first MiB</source>
         <translation>İlk 1 MiB içinde mesaj bulunamadı</translation>
     </message>
     <message>
-        <source>An entry is larger than 64 MiB</source>
+        <source>an entry is larger than 64 MiB</source>
         <translation>Bir hareket 64 MiB sınırını aşıyor</translation>
     </message>
     <message>
-        <source>An entry has too many details</source>
+        <source>an entry has too many details</source>
         <translation>Bir harekette çok fazla ayrıntı var</translation>
     </message>
     <message>
-        <source>The message &quot;%1&quot; is not supported; use camt.052, .053 or .054</source>
+        <source>the message &quot;%1&quot; is not supported; use camt.052, .053 or .054</source>
         <translation>&quot;%1&quot; mesajı desteklenmiyor; camt.052, .053 veya .054 kullanın</translation>
     </message>
     <message>
-        <source>The namespace is %1, but the message is %2</source>
+        <source>the namespace is %1, but the message is %2</source>
         <translation>Ad alanı %1, ancak mesaj türü %2</translation>
     </message>
     <message>
-        <source>The message is one page of several</source>
+        <source>the message is one page of several</source>
         <translation>Mesaj, çok sayfalı bir ekstrenin yalnızca bir sayfası</translation>
     </message>
     <message>
-        <source>This is not an ISO 20022 document</source>
+        <source>this is not an ISO 20022 document</source>
         <translation>Dosya bir ISO 20022 belgesi değil</translation>
     </message>
     <message>
-        <source>The message has no %1</source>
+        <source>the message has no %1</source>
         <translation>Mesajda %1 öğesi yok</translation>
     </message>
     <message>
@@ -11695,7 +11670,7 @@
         <translation>&quot;%1&quot; geçerli bir bakiye değil</translation>
     </message>
     <message>
-        <source>A balance amount must not have a sign</source>
+        <source>a balance amount must not have a sign</source>
         <translation>Bakiye tutarı işaret içeremez</translation>
     </message>
     <message>
@@ -11711,7 +11686,7 @@
         <translation>&quot;%1&quot; geçerli bir adet ve toplam değil</translation>
     </message>
     <message>
-        <source>A field is larger than 1 MiB</source>
+        <source>a field is larger than 1 MiB</source>
         <translation>Bir alan 1 MiB sınırını aşıyor</translation>
     </message>
     <message>
@@ -11723,19 +11698,19 @@
         <translation>:%1: alanı okunamıyor: %2</translation>
     </message>
     <message>
-        <source>A second :%1: in one message</source>
+        <source>a second :%1: in one message</source>
         <translation>Aynı mesajda ikinci bir :%1: alanı var</translation>
     </message>
     <message>
-        <source>The file has too many accounts</source>
+        <source>the file has too many accounts</source>
         <translation>Dosyada çok fazla hesap var</translation>
     </message>
     <message>
-        <source>No earlier :60F: or :34F: gives the currency</source>
+        <source>no earlier :60F: or :34F: gives the currency</source>
         <translation>Para birimini belirten :60F: veya :34F: alanı yok</translation>
     </message>
     <message>
-        <source>The file ends without a message: there is no :20:</source>
+        <source>the file ends without a message: there is no :20:</source>
         <translation>Dosyada mesaj yok: :20: alanı bulunamadı</translation>
     </message>
     <message>
@@ -11743,47 +11718,47 @@
         <translation>&quot;%1&quot; geçerli bir BAI2 kayıt kodu değil</translation>
     </message>
     <message>
-        <source>A record follows the file trailer</source>
+        <source>a record follows the file trailer</source>
         <translation>Dosya sonu kaydından sonra kayıt var</translation>
     </message>
     <message>
-        <source>A continuation record has no record to continue</source>
+        <source>a continuation record has no record to continue</source>
         <translation>Devam kaydından önce ana kayıt yok</translation>
     </message>
     <message>
-        <source>A record is larger than 1 MiB</source>
+        <source>a record is larger than 1 MiB</source>
         <translation>Bir kayıt 1 MiB sınırını aşıyor</translation>
     </message>
     <message>
-        <source>A second file begins before the first one ends</source>
+        <source>a second file begins before the first one ends</source>
         <translation>İlk dosya bitmeden ikinci bir dosya başlıyor</translation>
     </message>
     <message>
-        <source>Record %1 comes before the file header 01</source>
+        <source>record %1 comes before the file header 01</source>
         <translation>%1 kaydı, 01 dosya başlığından önce geliyor</translation>
     </message>
     <message>
-        <source>The file ends inside a group</source>
+        <source>the file ends inside a group</source>
         <translation>Dosya, grup kapanmadan bitiyor</translation>
     </message>
     <message>
-        <source>Record %1 is outside a group</source>
+        <source>record %1 is outside a group</source>
         <translation>%1 kaydı bir grubun dışında</translation>
     </message>
     <message>
-        <source>A group ends inside an account</source>
+        <source>a group ends inside an account</source>
         <translation>Grup, hesap kapanmadan bitiyor</translation>
     </message>
     <message>
-        <source>Record %1 is outside an account</source>
+        <source>record %1 is outside an account</source>
         <translation>%1 kaydı bir hesabın dışında</translation>
     </message>
     <message>
-        <source>A group begins inside another one</source>
+        <source>a group begins inside another one</source>
         <translation>Önceki grup kapanmadan yeni bir grup başlıyor</translation>
     </message>
     <message>
-        <source>An account begins inside another one</source>
+        <source>an account begins inside another one</source>
         <translation>Önceki hesap kapanmadan yeni bir hesap başlıyor</translation>
     </message>
     <message>
@@ -11791,31 +11766,31 @@
         <translation>&quot;%1&quot; geçerli bir fon türü değil</translation>
     </message>
     <message>
-        <source>The type code &quot;%1&quot; is neither a debit nor a credit</source>
+        <source>the type code &quot;%1&quot; is neither a debit nor a credit</source>
         <translation>&quot;%1&quot; işlem kodu borç veya alacak belirtmiyor</translation>
     </message>
     <message>
-        <source>The %1 trailer is truncated</source>
+        <source>the %1 trailer is truncated</source>
         <translation>Kapanış kaydı (%1) eksik</translation>
     </message>
     <message>
-        <source>The %1 trailer cannot be read</source>
+        <source>the %1 trailer cannot be read</source>
         <translation>Kapanış kaydı (%1) okunamıyor</translation>
     </message>
     <message>
-        <source>The file ends without a header 01</source>
+        <source>the file ends without a header 01</source>
         <translation>Dosyada 01 başlık kaydı yok</translation>
     </message>
     <message>
-        <source>The file has no trailer 99; it is truncated</source>
+        <source>the file has no trailer 99; it is truncated</source>
         <translation>Dosyada 99 kapanış kaydı yok; dosya eksik</translation>
     </message>
     <message>
-        <source>The file&apos;s payments belong to a provider other than %1</source>
+        <source>the file&apos;s payments belong to a provider other than %1</source>
         <translation>Dosyadaki ödemeler %1 dışında bir sağlayıcıya ait</translation>
     </message>
     <message>
-        <source>There is no provider &quot;%1&quot;</source>
+        <source>there is no provider &quot;%1&quot;</source>
         <translation>&quot;%1&quot; adlı sağlayıcı yok</translation>
     </message>
     <message>
@@ -11831,47 +11806,47 @@
         <translation>%1 aynı satırları içeriyor ve onay bekliyor; önce o dosyayı onaylayın veya reddedin</translation>
     </message>
     <message>
-        <source>The file changed while it was read; import it again once it is complete</source>
+        <source>the file changed while it was read; import it again once it is complete</source>
         <translation>Dosya okunurken değişti; tamamlandıktan sonra yeniden içe aktarın</translation>
     </message>
     <message>
-        <source>The file has %1 lines, but %2 were stored and %3 were duplicates</source>
+        <source>the file has %1 lines, but %2 were stored and %3 were duplicates</source>
         <translation>Dosyada %1 satır var, ancak %2 satır kaydedildi ve %3 satır mükerrer çıktı</translation>
     </message>
     <message>
-        <source>None of its %1 charges matches a payment of %2; is it another provider&apos;s file?</source>
+        <source>none of its %1 charges matches a payment of %2; is it another provider&apos;s file?</source>
         <translation>Dosyadaki %1 tahsilatın hiçbiri %2 ödemeleriyle eşleşmiyor; dosya başka bir sağlayıcıya ait olabilir</translation>
     </message>
     <message>
-        <source>The file has more than %1 lines; ask the provider for shorter periods</source>
+        <source>the file has more than %1 lines; ask the provider for shorter periods</source>
         <translation>Dosya %1 satır sınırını aşıyor; sağlayıcıdan daha kısa dönemli dosyalar isteyin</translation>
     </message>
     <message>
-        <source>The database connection was lost during the commit; import the file again, which is safe</source>
+        <source>the database connection was lost during the commit; import the file again, which is safe</source>
         <translation>Kayıt sırasında veritabanı bağlantısı kesildi; dosyayı yeniden içe aktarın, mükerrer kayıt oluşmaz</translation>
     </message>
     <message>
-        <source>The database connection was lost before the commit; nothing was stored</source>
+        <source>the database connection was lost before the commit; nothing was stored</source>
         <translation>Kayıttan önce veritabanı bağlantısı kesildi; hiçbir satır kaydedilmedi</translation>
     </message>
     <message>
-        <source>The upload is no longer stored; upload the file again</source>
+        <source>the upload is no longer stored; upload the file again</source>
         <translation>Yüklenen dosya artık saklanmıyor; dosyayı yeniden yükleyin</translation>
     </message>
     <message>
-        <source>Cannot write %1: %2</source>
+        <source>cannot write %1: %2</source>
         <translation>%1 yazılamıyor: %2</translation>
     </message>
     <message>
-        <source>Cannot write a temporary file: %1</source>
+        <source>cannot write a temporary file: %1</source>
         <translation>Geçici dosya yazılamıyor: %1</translation>
     </message>
     <message>
-        <source>Cannot set the time of a temporary file: %1</source>
+        <source>cannot set the time of a temporary file: %1</source>
         <translation>Geçici dosyanın zamanı ayarlanamıyor: %1</translation>
     </message>
     <message>
-        <source>No engine finished the job in %1 attempts</source>
+        <source>no engine finished the job in %1 attempts</source>
         <translation>İş %1 denemede tamamlanamadı</translation>
     </message>
     <message>
@@ -11887,15 +11862,15 @@
         <translation>%1 dosyaları desteklenmiyor; CSV, .xlsx, camt.053, MT940 veya BAI2 olarak dışa aktarın</translation>
     </message>
     <message>
-        <source>The value date %1 is before its sale on %2, so the dates may have the month first</source>
+        <source>the value date %1 is before its sale on %2, so the dates may have the month first</source>
         <translation>%1 valör tarihi, %2 tarihli satıştan önce; tarihlerde ay önce yazılmış olabilir</translation>
     </message>
     <message>
-        <source>Column %1 has values that the profile does not read, so no row completes an Unknown payment or refund; map it or ignore it</source>
+        <source>column %1 has values that the profile does not read, so no row completes an Unknown payment or refund; map it or ignore it</source>
         <translation>%1 sütununda profilin okumadığı değerler var; bu yüzden hiçbir satır sonucu belirsiz bir ödemeyi veya iadeyi tamamlamaz. Sütunu eşleyin veya yok sayın</translation>
     </message>
     <message>
-        <source>Several fields are on one line; export the file with ordinary line ends</source>
+        <source>several fields are on one line; export the file with ordinary line ends</source>
         <translation>Birden fazla alan aynı satırda; dosyayı normal satır sonlarıyla dışa aktarın</translation>
     </message>
 </context>
@@ -12323,10 +12298,6 @@
 </context>
 <context>
     <name>RequestColumns</name>
-    <message>
-        <source>Request</source>
-        <translation>Talep</translation>
-    </message>
     <message>
         <source>Needs a second approval</source>
         <translation>İkinci onayı bekliyor</translation>
@@ -13899,6 +13870,49 @@
     </message>
 </context>
 <context>
+    <name>SetupForms</name>
+    <message>
+        <source>Account %1 opened.</source>
+        <translation>%1 numaralı hesap açıldı.</translation>
+    </message>
+    <message>
+        <source>Fetch requested.</source>
+        <translation>Veri çekme istendi.</translation>
+    </message>
+    <message>
+        <source>Events queued.</source>
+        <translation>Olaylar kuyruğa alındı.</translation>
+    </message>
+    <message>
+        <source>Connection test requested.</source>
+        <translation>Bağlantı sınaması istendi.</translation>
+    </message>
+    <message>
+        <source>Change saved.</source>
+        <translation>Değişiklik kaydedildi.</translation>
+    </message>
+    <message>
+        <source>Only admin and finance operators change the setup.</source>
+        <translation>Tanımları yalnızca yönetici ve finans operatörleri değiştirebilir.</translation>
+    </message>
+    <message>
+        <source>Not connected.</source>
+        <translation>Bağlantı yok.</translation>
+    </message>
+    <message>
+        <source>Approval requested.</source>
+        <translation>Onaya gönderildi.</translation>
+    </message>
+    <message>
+        <source>Follow it under Approvals.</source>
+        <translation>Talebi Onaylar sayfasından izleyebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>Kimlik</translation>
+    </message>
+</context>
+<context>
     <name>SetupNouns</name>
     <message>
         <source>Merchants</source>
@@ -13995,14 +14009,6 @@
     <message>
         <source>Accounts</source>
         <translation>Hesaplar</translation>
-    </message>
-    <message>
-        <source>No accounts.</source>
-        <translation>Hesap yok.</translation>
-    </message>
-    <message>
-        <source>Open an account, then add funds to it.</source>
-        <translation>Bir hesap açın ve bakiye yükleyin.</translation>
     </message>
     <message>
         <source>Open account…</source>
@@ -14276,14 +14282,6 @@
 <context>
     <name>SetupSource</name>
     <message>
-        <source>A quotation mark is not closed.</source>
-        <translation>Bir tırnak işareti kapatılmamış.</translation>
-    </message>
-    <message>
-        <source>Enter a name, or kind:operator, kind:channel or kind:limit.</source>
-        <translation>Bir ad ya da kind:operator, kind:channel veya kind:limit yazın.</translation>
-    </message>
-    <message>
         <source>Operators</source>
         <translation>Operatörler</translation>
     </message>
@@ -14298,6 +14296,14 @@
     <message>
         <source>Kind</source>
         <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Ad</translation>
+    </message>
+    <message>
+        <source>Webhooks of all merchants</source>
+        <translation>Tüm işyerlerinin webhook&apos;ları</translation>
     </message>
 </context>
 <context>
@@ -15108,6 +15114,10 @@
         <source>%1 to</source>
         <translation>%1, son gün</translation>
     </message>
+    <message>
+        <source>Maximum amount</source>
+        <translation>En yüksek tutar</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::FindBox</name>
@@ -15468,6 +15478,10 @@
         <source>Filter by this value</source>
         <translation>Bu değere göre filtrele</translation>
     </message>
+    <message>
+        <source>Rows to show</source>
+        <translation>Gösterilecek satırlar</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::ListSource</name>
@@ -15619,6 +15633,18 @@
     <message>
         <source>Another database…</source>
         <translation>Başka bir veritabanı…</translation>
+    </message>
+    <message>
+        <source>Close the open form first.</source>
+        <translation>Önce açık formu kapatın.</translation>
+    </message>
+    <message>
+        <source>Wait until the work in progress has finished.</source>
+        <translation>Süren iş bitene kadar bekleyin.</translation>
+    </message>
+    <message>
+        <source>Wait until the connection is back.</source>
+        <translation>Bağlantı geri gelene kadar bekleyin.</translation>
     </message>
 </context>
 <context>
@@ -16662,13 +16688,6 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::TabbedPage</name>
-    <message>
-        <source>Page tabs</source>
-        <translation>Sayfa sekmeleri</translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::TaskDialog</name>
     <message>
         <source>Cannot write the file: %1. Check the folder and its free space.</source>
@@ -17152,8 +17171,8 @@
         <translation>Filtreyi temizle</translation>
     </message>
     <message>
-        <source>Invoice or requester</source>
-        <translation>Fatura veya talep eden</translation>
+        <source>The action “%1” did not succeed.</source>
+        <translation>“%1” işlemi başarılı olmadı.</translation>
     </message>
 </context>
 <context>
@@ -17643,6 +17662,17 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::actions::RequestSource</name>
+    <message>
+        <source>Request</source>
+        <translation>İstek</translation>
+    </message>
+    <message>
+        <source>Invoice or requester</source>
+        <translation>Fatura veya talep eden</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::audit::AuditDetail</name>
     <message>
         <source>This audit entry does not exist.</source>
@@ -17782,49 +17812,6 @@
     <message>
         <source>Audit</source>
         <translation>Denetim</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::audit::AuditSource</name>
-    <message>
-        <source>Refused</source>
-        <translation>Reddedildi</translation>
-    </message>
-    <message>
-        <source>Recorded</source>
-        <translation>Kaydedildi</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>Zaman</translation>
-    </message>
-    <message>
-        <source>Entry</source>
-        <translation>Kayıt no</translation>
-    </message>
-    <message>
-        <source>Person</source>
-        <translation>Kişi</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>İşlem</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <translation>Sonuç</translation>
-    </message>
-    <message>
-        <source>Object</source>
-        <translation>Nesne</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>Ayrıntılar</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>Olay</translation>
     </message>
 </context>
 <context>
@@ -18215,6 +18202,10 @@
         <source>Export days…</source>
         <translation>Günleri aktar…</translation>
     </message>
+    <message>
+        <source>The items were carried to the next day.</source>
+        <translation>Kalemler sonraki güne devredildi.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::days::DaysPage</name>
@@ -18363,22 +18354,6 @@
         <translation>Daha fazlası için daha erken bir zaman seçin.</translation>
     </message>
     <message>
-        <source>Opened</source>
-        <translation>Açılan</translation>
-    </message>
-    <message>
-        <source>Closed</source>
-        <translation>Kapanan</translation>
-    </message>
-    <message>
-        <source>Notes</source>
-        <translation>Notlar</translation>
-    </message>
-    <message>
-        <source>Handover filter</source>
-        <translation>Devir filtresi</translation>
-    </message>
-    <message>
         <source>Open record</source>
         <translation>Kaydı aç</translation>
     </message>
@@ -18397,6 +18372,10 @@
     <message>
         <source>Show what still waits</source>
         <translation>Hâlâ bekleyenleri göster</translation>
+    </message>
+    <message>
+        <source>The note was added.</source>
+        <translation>Not eklendi.</translation>
     </message>
 </context>
 <context>
@@ -18687,10 +18666,6 @@
         <translation>Kimin işi</translation>
     </message>
     <message>
-        <source>Filter</source>
-        <translation>Filtre</translation>
-    </message>
-    <message>
         <source>Views, handover and export</source>
         <translation>Görünümler, devir ve dışa aktarma</translation>
     </message>
@@ -18776,6 +18751,10 @@
     <message>
         <source>Evidence</source>
         <translation>Kanıt</translation>
+    </message>
+    <message>
+        <source>field:value, for example kind:refund or amount&gt;%1</source>
+        <translation>alan:değer, örneğin kind:refund veya amount&gt;%1</translation>
     </message>
 </context>
 <context>
@@ -18976,10 +18955,6 @@
     <message>
         <source>Nothing was changed.</source>
         <translation>Değişiklik yapılmadı.</translation>
-    </message>
-    <message>
-        <source>field:value, for example kind:refund or amount&gt;%1</source>
-        <translation>alan:değer, örneğin kind:refund veya amount&gt;%1</translation>
     </message>
     <message>
         <source>Resolve</source>
@@ -19272,6 +19247,14 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::ledger::AccountMenu</name>
+    <message>
+        <source>Change</source>
+        <comment>a verb</comment>
+        <translation>Değiştir</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::ledger::AccountsPage</name>
     <message>
         <source>Accounts</source>
@@ -19311,14 +19294,6 @@
         <translation>hesap</translation>
     </message>
     <message>
-        <source>Number, owner, currency</source>
-        <translation>Hesap no, hesap sahibi, para birimi</translation>
-    </message>
-    <message>
-        <source>account: owner: kind: currency: state:</source>
-        <translation>account: owner: kind: currency: state:</translation>
-    </message>
-    <message>
         <source>No accounts yet.</source>
         <translation>Henüz hesap yok.</translation>
     </message>
@@ -19331,29 +19306,12 @@
         <translation>En az %1 hesap</translation>
     </message>
     <message>
-        <source>Open one on the Setup page.</source>
-        <translation>Tanımlar sayfasından hesap açın.</translation>
+        <source>Export with status and kind</source>
+        <translation>Durum ve türle dışa aktar</translation>
     </message>
     <message>
-        <source>No.</source>
-        <translation>No</translation>
-    </message>
-    <message>
-        <source>Owner</source>
-        <translation>Hesap sahibi</translation>
-    </message>
-    <message>
-        <source>Reserved</source>
-        <translation>Bloke</translation>
-    </message>
-    <message>
-        <source>Available</source>
-        <translation>Kullanılabilir</translation>
-    </message>
-    <message>
-        <source>closed · %1</source>
-        <comment>an account&apos;s owner</comment>
-        <translation>kapalı · %1</translation>
+        <source>An admin or finance operator opens one.</source>
+        <translation>Hesabı bir yönetici veya finans operatörü açar.</translation>
     </message>
 </context>
 <context>
@@ -19400,15 +19358,6 @@
     <message>
         <source>in %1 · out %2 since %3; Statement has the rest</source>
         <translation>%3 sonrasında giren %1 · çıkan %2; öncesi Ekstre&apos;de</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::ledger::EntrySource</name>
-    <message numerus="yes">
-        <source>%n accounts</source>
-        <translation>
-            <numerusform>%n hesap</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -19689,10 +19638,6 @@
         <translation>Filtreye uyanları dene…</translation>
     </message>
     <message>
-        <source>Filter, for example %1</source>
-        <translation>Filtre, örneğin %1</translation>
-    </message>
-    <message>
         <source>Select at most %1 messages.</source>
         <translation>En çok %1 mesaj seçin.</translation>
     </message>
@@ -19743,6 +19688,33 @@
         <source>Retry %1</source>
         <comment>a number of messages</comment>
         <translation>%1 mesajı yeniden dene</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::metrics::AlarmsPage</name>
+    <message>
+        <source>Export history</source>
+        <translation>Geçmişi dışa aktar</translation>
+    </message>
+    <message>
+        <source>Alarm history</source>
+        <translation>Alarm geçmişi</translation>
+    </message>
+    <message>
+        <source>Thresholds</source>
+        <translation>Eşikler</translation>
+    </message>
+    <message>
+        <source>Latest %1 alarms</source>
+        <translation>Son %1 alarm</translation>
+    </message>
+    <message>
+        <source>Alarms</source>
+        <translation>Alarmlar</translation>
+    </message>
+    <message>
+        <source>all engines</source>
+        <translation>tüm motorlar</translation>
     </message>
 </context>
 <context>
@@ -19846,14 +19818,6 @@
         <translation>Grafikler</translation>
     </message>
     <message>
-        <source>Alarm history</source>
-        <translation>Alarm geçmişi</translation>
-    </message>
-    <message>
-        <source>Thresholds</source>
-        <translation>Eşikler</translation>
-    </message>
-    <message>
         <source>Total</source>
         <translation>Toplam</translation>
     </message>
@@ -19864,10 +19828,6 @@
     <message>
         <source>By provider</source>
         <translation>Sağlayıcı bazında</translation>
-    </message>
-    <message>
-        <source>Metrics</source>
-        <translation>Metrikler</translation>
     </message>
     <message>
         <source>Breakdown</source>
@@ -19894,16 +19854,8 @@
         <translation>Kapat</translation>
     </message>
     <message>
-        <source>all engines</source>
-        <translation>tüm motorlar</translation>
-    </message>
-    <message>
         <source>%1 per point</source>
         <translation>Nokta başına %1</translation>
-    </message>
-    <message>
-        <source>Latest %1 alarms</source>
-        <translation>Son %1 alarm</translation>
     </message>
     <message>
         <source>Saved %1</source>
@@ -19916,10 +19868,6 @@
     <message>
         <source>Cannot save %1.</source>
         <translation>%1 kaydedilemedi.</translation>
-    </message>
-    <message>
-        <source>Export</source>
-        <translation>Dışa aktar</translation>
     </message>
     <message>
         <source>all engines · drag to zoom · click a legend entry to isolate it</source>
@@ -20042,14 +19990,6 @@
 <context>
     <name>tekil::ui::overview::FlowPage</name>
     <message>
-        <source>Duplicates stopped today</source>
-        <translation>Bugün durdurulan tekrarlar</translation>
-    </message>
-    <message>
-        <source>All double charges</source>
-        <translation>Tüm çift çekimler</translation>
-    </message>
-    <message>
         <source>No requests yet.</source>
         <translation>Henüz istek yok.</translation>
     </message>
@@ -20082,17 +20022,9 @@
         <translation>İstek: %1 · Satır: %2</translation>
     </message>
     <message>
-        <source>field:value, for example flow:replay created:today</source>
-        <translation>alan:değer, örneğin flow:replay created:today</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <comment>API requests</comment>
         <translation>İstekler</translation>
-    </message>
-    <message>
-        <source>Changed requests today</source>
-        <translation>Bugünün değişmiş istekleri</translation>
     </message>
 </context>
 <context>
@@ -20158,6 +20090,22 @@
     <message>
         <source>New key</source>
         <translation>Yeni anahtar</translation>
+    </message>
+    <message>
+        <source>Duplicates stopped today</source>
+        <translation>Bugün durdurulan tekrarlar</translation>
+    </message>
+    <message>
+        <source>Changed requests today</source>
+        <translation>Bugünün değişmiş istekleri</translation>
+    </message>
+    <message>
+        <source>All double charges</source>
+        <translation>Tüm çift çekimler</translation>
+    </message>
+    <message>
+        <source>field:value, for example flow:replay created:today</source>
+        <translation>alan:değer, örneğin flow:replay created:today</translation>
     </message>
 </context>
 <context>
@@ -20433,6 +20381,70 @@
         <comment>a status</comment>
         <translation>%1, para blokede</translation>
     </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Payment</source>
+        <translation>Ödeme</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Oluşturma</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Idempotency key</source>
+        <translation>Idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Customer</source>
+        <translation>Müşteri</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>Hesap</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>Süre sonu</translation>
+    </message>
+    <message>
+        <source>Refunded</source>
+        <translation>İade tutarı</translation>
+    </message>
+    <message>
+        <source>Net paid</source>
+        <translation>Net ödenen</translation>
+    </message>
+    <message>
+        <source>Decline reason</source>
+        <translation>Ret nedeni</translation>
+    </message>
+    <message>
+        <source>Decline code</source>
+        <translation>Ret kodu</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::payments::PaymentsPage</name>
@@ -20476,10 +20488,6 @@
         <translation>tutar</translation>
     </message>
     <message>
-        <source>field:value, for example state:unknown or amount&gt;%1</source>
-        <translation>alan:değer, örneğin state:belirsiz veya amount&gt;%1</translation>
-    </message>
-    <message>
         <source>No payments yet.</source>
         <translation>Henüz ödeme yok.</translation>
     </message>
@@ -20518,56 +20526,12 @@
         </translation>
     </message>
     <message>
-        <source>Authorizations that expire soon</source>
-        <translation>Süresi dolmak üzere olan provizyonlar</translation>
-    </message>
-    <message>
         <source>No authorization expires soon.</source>
         <translation>Süresi dolmak üzere olan provizyon yok.</translation>
     </message>
     <message>
         <source>One appears here a day before it expires, or halfway through a shorter hold.</source>
         <translation>Provizyon, süresi dolmadan bir gün önce, daha kısaysa sürenin yarısında burada görünür.</translation>
-    </message>
-    <message>
-        <source>Today</source>
-        <translation>Bugün</translation>
-    </message>
-    <message>
-        <source>Failed today</source>
-        <translation>Bugün başarısız olanlar</translation>
-    </message>
-    <message>
-        <source>Waiting for the customer</source>
-        <translation>Müşteriyi bekleyenler</translation>
-    </message>
-    <message>
-        <source>Unknown outcome</source>
-        <translation>Sonucu belirsiz olanlar</translation>
-    </message>
-    <message>
-        <source>With an open case</source>
-        <translation>Açık vakası olanlar</translation>
-    </message>
-    <message>
-        <source>Slow provider responses today</source>
-        <translation>Bugünkü yavaş sağlayıcı yanıtları</translation>
-    </message>
-    <message>
-        <source>Completed yesterday</source>
-        <translation>Dünün tamamlananları</translation>
-    </message>
-    <message>
-        <source>Refunded payments of the last 30 days</source>
-        <translation>Son 30 günün iade edilen ödemeleri</translation>
-    </message>
-    <message>
-        <source>Disputed</source>
-        <translation>İtiraz edilen</translation>
-    </message>
-    <message>
-        <source>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case: reason: refunded: disputed: checkout: latency: metadata.NAME:</source>
-        <translation>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case: reason: refunded: disputed: checkout: latency: metadata.NAME:</translation>
     </message>
 </context>
 <context>
@@ -20783,10 +20747,6 @@
     <message>
         <source>Differences</source>
         <translation>Farklar</translation>
-    </message>
-    <message>
-        <source>Clearing filter</source>
-        <translation>Takas filtresi</translation>
     </message>
     <message>
         <source>Clearing</source>
@@ -21009,10 +20969,6 @@
         <translation>İşlem bekleyen</translation>
     </message>
     <message>
-        <source>File filter</source>
-        <translation>Dosya filtresi</translation>
-    </message>
-    <message>
         <source>Status</source>
         <translation>Durum</translation>
     </message>
@@ -21063,6 +21019,22 @@
     <message>
         <source>%1 of %2 lines</source>
         <translation>%1 / %2 satır</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>İçe aktar…</translation>
+    </message>
+    <message>
+        <source>Profiles</source>
+        <translation>Profiller</translation>
+    </message>
+    <message>
+        <source>case %1</source>
+        <translation>vaka %1</translation>
+    </message>
+    <message>
+        <source>settlement file</source>
+        <translation>mutabakat dosyası</translation>
     </message>
 </context>
 <context>
@@ -21321,6 +21293,24 @@
     <message>
         <source>Show file</source>
         <translation>Dosyayı göster</translation>
+    </message>
+    <message>
+        <source>Folders cannot be imported. Drop files instead.</source>
+        <translation>Klasör içe aktarılamaz. Dosyaları sürükleyin.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Drop to import %n files</source>
+        <translation>
+            <numerusform>%n dosyayı içe aktarmak için bırakın</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Import settlement files</source>
+        <translation>Mutabakat dosyalarını içe aktar</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Önizle</translation>
     </message>
 </context>
 <context>
@@ -21592,10 +21582,6 @@
         <translation>Geciken veya farklı</translation>
     </message>
     <message>
-        <source>Payout filter</source>
-        <translation>Hakediş filtresi</translation>
-    </message>
-    <message>
         <source>Status</source>
         <translation>Durum</translation>
     </message>
@@ -21781,43 +21767,6 @@
     <message>
         <source>Totals</source>
         <translation>Toplamlar</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::reconciliation::ReconciliationPage</name>
-    <message>
-        <source>Reconciliation</source>
-        <translation>Mutabakat</translation>
-    </message>
-    <message numerus="yes">
-        <source>Drop to import %n files</source>
-        <translation>
-            <numerusform>%n dosyayı içe aktarmak için bırakın</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Import settlement files</source>
-        <translation>Mutabakat dosyalarını içe aktar</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>İçe aktar…</translation>
-    </message>
-    <message>
-        <source>case %1</source>
-        <translation>vaka %1</translation>
-    </message>
-    <message>
-        <source>settlement file</source>
-        <translation>mutabakat dosyası</translation>
-    </message>
-    <message>
-        <source>Folders cannot be imported. Drop files instead.</source>
-        <translation>Klasör içe aktarılamaz. Dosyaları sürükleyin.</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>Önizle</translation>
     </message>
 </context>
 <context>
@@ -22331,14 +22280,6 @@
         <translation>Onay bekleyen bir talep var.</translation>
     </message>
     <message>
-        <source>Only admin and finance operators change the setup.</source>
-        <translation>Tanımları yalnızca yönetici ve finans operatörleri değiştirebilir.</translation>
-    </message>
-    <message>
-        <source>Not connected.</source>
-        <translation>Bağlantı yok.</translation>
-    </message>
-    <message>
         <source>Settings</source>
         <translation>Ayarlar</translation>
     </message>
@@ -22425,10 +22366,6 @@
 <context>
     <name>tekil::ui::setup::SetupPage</name>
     <message>
-        <source>Setup</source>
-        <translation>Tanımlar</translation>
-    </message>
-    <message>
         <source>Business time zone: %1</source>
         <translation>İş günü saat dilimi: %1</translation>
     </message>
@@ -22464,9 +22401,10 @@
         <source>name</source>
         <translation>ad</translation>
     </message>
-</context>
-<context>
-    <name>tekil::ui::setup::SetupPanel</name>
+    <message>
+        <source>Operators and settings</source>
+        <translation>Operatörler ve ayarlar</translation>
+    </message>
     <message>
         <source>Nothing matches “%1”.</source>
         <translation>“%1” ile eşleşen kayıt yok.</translation>
@@ -22474,46 +22412,6 @@
     <message>
         <source>Clear filter</source>
         <translation>Filtreyi temizle</translation>
-    </message>
-    <message>
-        <source>Account number or holder</source>
-        <translation>Hesap numarası veya sahibi</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Ad</translation>
-    </message>
-    <message>
-        <source>Approval requested.</source>
-        <translation>Onaya gönderildi.</translation>
-    </message>
-    <message>
-        <source>Follow it under Approvals.</source>
-        <translation>Talebi Onaylar sayfasından izleyebilirsiniz.</translation>
-    </message>
-    <message>
-        <source>Account %1 opened.</source>
-        <translation>%1 numaralı hesap açıldı.</translation>
-    </message>
-    <message>
-        <source>Change saved.</source>
-        <translation>Değişiklik kaydedildi.</translation>
-    </message>
-    <message>
-        <source>Connection test requested.</source>
-        <translation>Bağlantı sınaması istendi.</translation>
-    </message>
-    <message>
-        <source>Fetch requested.</source>
-        <translation>Veri çekme istendi.</translation>
-    </message>
-    <message>
-        <source>Events queued.</source>
-        <translation>Olaylar kuyruğa alındı.</translation>
-    </message>
-    <message>
-        <source>Operators and settings</source>
-        <translation>Operatörler ve ayarlar</translation>
     </message>
 </context>
 <context>
@@ -22577,10 +22475,6 @@
     <message>
         <source>All</source>
         <translation>Tümü</translation>
-    </message>
-    <message>
-        <source>Dispute filter</source>
-        <translation>İtiraz filtresi</translation>
     </message>
     <message>
         <source>Disputes</source>

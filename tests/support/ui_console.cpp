@@ -98,9 +98,9 @@ ui::MainWindow* WholeConsole::signInAt(const QString& pageId, const QString& log
     return window();
 }
 
-ui::reconciliation::ReconciliationPage* WholeConsole::openReconciliation(const QString& login)
+BookTabs WholeConsole::openReconciliation(const QString& login)
 {
-    return static_cast<ui::reconciliation::ReconciliationPage*>(signInAt(u"reconciliation"_s, login)->page());
+    return {signInAt(u"reconciliation"_s, login)};
 }
 
 ui::inbox::InboxPage* WholeConsole::openInbox(const QString& login, const QString& filter)

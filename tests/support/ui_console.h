@@ -3,9 +3,9 @@
 
 #include "tests/support/payment_seed.h"
 #include "tests/support/settlement_seed.h"
+#include "tests/support/ui_book_tabs.h"
 #include "tests/support/ui_desk.h"
 #include "ui/pages/all_pages.h"
-#include "ui/pages/books/reconciliation/reconciliation_page.h"
 #include "ui/pages/inbox/approvals/approvals_page.h"
 #include "ui/pages/inbox/inbox_page.h"
 #include "ui/pages/inbox/unknown/unknown_page.h"
@@ -33,7 +33,7 @@ public:
     ui::MainWindow* window() const { return m_windows.back(); }
     // Closes the other windows first.
     ui::MainWindow* signInAt(const QString& pageId, const QString& login, const QString& conninfo = {});
-    ui::reconciliation::ReconciliationPage* openReconciliation(const QString& login = QStringLiteral("finance1"));
+    BookTabs openReconciliation(const QString& login = QStringLiteral("finance1"));
     ui::inbox::InboxPage* openInbox(const QString& login, const QString& filter); // of everybody's problems
     SettlementSeed settlement() const { return SettlementSeed(m_database); }
     std::string sql(const std::string& text) const { return m_database.sql(text); }

@@ -1,5 +1,4 @@
-// Pictures of a window for eyes to judge, into build/<preset>/screens: light and dark, English and Turkish, at 100 and
-// 200 %.
+// Pictures of a window for eyes to judge, into build/<preset>/screens: light and dark, at 100 and 200 %.
 #pragma once
 
 #include <QString>
@@ -7,8 +6,7 @@
 
 namespace tekil::test {
 
-// "overview-unknown" gives overview-unknown-light-en-100.png and seven more. Only where TEKIL_SCREENS is set, since it
-// takes seconds. Leaves light and English behind.
+// "overview-unknown" gives overview-unknown-light-100.png and three more, if TEKIL_SCREENS is set.
 void shootScreens(QWidget& window, const QString& name);
 
 } // namespace tekil::test

@@ -5,13 +5,18 @@
 #include "ui/pages/audit/audit_page.h"
 #include "ui/pages/books/days/days_page.h"
 #include "ui/pages/books/insights/insights_page.h"
-#include "ui/pages/books/reconciliation/reconciliation_page.h"
+#include "ui/pages/books/reconciliation/clearing/clearing_panel.h"
+#include "ui/pages/books/reconciliation/files_panel.h"
+#include "ui/pages/books/reconciliation/imports/import_panel.h"
+#include "ui/pages/books/reconciliation/payouts_panel.h"
+#include "ui/pages/books/reconciliation/profiles/profiles_panel.h"
 #include "ui/pages/books/reports/reports_page.h"
 #include "ui/pages/customers/customers_page.h"
 #include "ui/pages/inbox/approvals/approvals_page.h"
 #include "ui/pages/inbox/handover/handover_page.h"
 #include "ui/pages/inbox/inbox_page.h"
 #include "ui/pages/inbox/unknown/unknown_page.h"
+#include "ui/pages/metrics/alarms_page.h"
 #include "ui/pages/metrics/engines/engines_page.h"
 #include "ui/pages/metrics/messages/messages_page.h"
 #include "ui/pages/metrics/metrics_page.h"
@@ -25,6 +30,8 @@
 #include "ui/records/history/key_history_view.h"
 
 namespace tekil::ui {
+
+using namespace Qt::Literals::StringLiterals;
 
 QVector<MakePage> allPages()
 {
@@ -43,14 +50,21 @@ QVector<MakePage> allPages()
             pageMaker<transactions::DisputesPage>(),
             pageMaker<customers::CustomersPage>(),
             pageMaker<ledger::AccountsPage>(),
-            pageMaker<reconciliation::ReconciliationPage>(),
+            pageMaker<reconciliation::FilesPanel>(),
+            pageMaker<reconciliation::PayoutsPanel>(),
+            pageMaker<reconciliation::ClearingPanel>(),
+            pageMaker<reconciliation::ProfilesPanel>(),
+            pageMaker<reconciliation::ImportPanel>(),
             pageMaker<days::DaysPage>(),
             pageMaker<reports::ReportsPage>(),
             pageMaker<insights::InsightsPage>(),
             pageMaker<metrics::MetricsPage>(),
+            pageMaker<metrics::AlarmsPage>(),
             pageMaker<engine::EnginesPage>(),
             pageMaker<messages::MessagesPage>(),
-            pageMaker<setup::SetupPage>(),
+            setup::setupPageMaker(u"merchant"_s),
+            setup::setupPageMaker(u"provider"_s),
+            setup::setupPageMaker(u"settings"_s),
             audit::makeAuditPage};
 }
 

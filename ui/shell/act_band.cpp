@@ -2,7 +2,6 @@
 #include "ui/shell/act_band.h"
 
 #include "ui/toolkit/texts/act_words.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <algorithm>
 
@@ -15,7 +14,6 @@ ActBand::ActBand(Session* session, QWidget* parent)
     connect(m_again, &Button::clicked, this, [this] { m_acts->sendAgain(m_shown); });
     connect(m_dismiss, &Button::clicked, this, [this] { m_acts->dismiss(m_shown); });
     showNext();
-    onLanguageChange(this, [this] { showNext(); });
 }
 
 void ActBand::showNext()

@@ -6,7 +6,6 @@
 #include "ui/shell/shelve_dialog.h"
 #include "ui/toolkit/texts/act_words.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QAccessible>
 #include <QApplication>
@@ -158,7 +157,6 @@ AlarmStrip::AlarmStrip(Session* session, QWidget* parent)
     m_timer.start(kEveryMs);
     ask();
     showAlarms();
-    onLanguageChange(this, [this] { showAlarms(); });
 }
 
 void AlarmStrip::ask()

@@ -1,11 +1,15 @@
 // Translations are embedded; Qt's own come from its package.
 #include "ui/shell/appearance.h"
 
+#include "ui/toolkit/widgets/theme/broadcast.h"
+
 #include <QApplication>
+#include <QDialog>
 #include <QLibraryInfo>
 #include <QLocale>
 #include <QSettings>
 #include <QTranslator>
+#include <algorithm>
 
 // Outside any namespace, as Qt wants it.
 static void initTekilResources()
@@ -77,11 +81,23 @@ void applyAppearance(std::optional<Language> language)
     install(chosen);
 }
 
+// A locked window has hidden its forms without closing them.
+bool hasOpenForm()
+{
+    return std::ranges::any_of(QApplication::topLevelWidgets(), [](const QWidget* window) {
+        return qobject_cast<const QDialog*>(window)
+               && (window->isVisible() || window->property(kHiddenByLock).toBool());
+    });
+}
+
 void setLanguage(Language language)
 {
+    if (hasOpenForm())
+        return;
     QSettings().setValue(u"appearance/language"_s, language == Language::Turkish ? u"tr"_s : u"en"_s);
     setFormatter(Formatter(language, formatter().zone()));
     install(language);
+    broadcast(QApplication::topLevelWidgets(), QEvent::LanguageChange);
 }
 
 void toggleTheme()
@@ -93,9 +109,12 @@ void toggleTheme()
 
 void toggleZone()
 {
+    if (hasOpenForm())
+        return;
     const bool utc = formatter().zone() != QTimeZone::utc();
     QSettings().setValue(u"appearance/utc"_s, utc);
     setFormatter(Formatter(formatter().language(), zoneInSettings()));
+    broadcast(QApplication::topLevelWidgets(), QEvent::LanguageChange);
 }
 
 } // namespace tekil::ui

@@ -11,8 +11,13 @@ namespace tekil::ui {
 // What the settings say, else the desktop's language and theme. `language` overrides for this run and is not kept.
 void applyAppearance(std::optional<Language> language = std::nullopt);
 
+inline constexpr const char* kHiddenByLock = "hiddenByLock"; // a dialog's property
+
+// An open form would read its amounts and days in the new notation, so it stops a change of language or zone.
+bool hasOpenForm();
+// Both tell every window, which then makes its pages again.
 void setLanguage(Language language);
-void toggleTheme();
 void toggleZone(); // UTC or the computer's
+void toggleTheme();
 
 } // namespace tekil::ui

@@ -2,7 +2,6 @@
 
 #include "ui/shell/setup/try_payment.h"
 #include "ui/toolkit/widgets/inputs/form_dialog.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QMenu>
@@ -20,7 +19,6 @@ DemoMenu::DemoMenu(EmbeddedEngine* engine, Session* session, MakeKeyHistory make
     setMenu(new QMenu(this));
     connect(engine, &EmbeddedEngine::changed, this, &DemoMenu::fill);
     fill();
-    onLanguageChange(this, [this] { fill(); });
 }
 
 void DemoMenu::fill()

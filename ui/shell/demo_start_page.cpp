@@ -1,7 +1,5 @@
 #include "ui/shell/demo_start_page.h"
 
-#include "ui/toolkit/widgets/text/language_change.h"
-
 #include <QBoxLayout>
 #include <QPainter>
 #include <QProgressBar>
@@ -60,7 +58,6 @@ DemoStartPage::DemoStartPage(QWidget* parent)
     column->addWidget(m_step);
     column->addStretch(1);
     (new QHBoxLayout(this))->addWidget(sheet);
-    onLanguageChange(this, [this] { present(); });
 }
 
 void DemoStartPage::showStatus(const EngineStatus& status)

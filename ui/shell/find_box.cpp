@@ -3,7 +3,6 @@
 
 #include "ui/shell/help_index.h"
 #include "ui/toolkit/widgets/inputs/field.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QEvent>
@@ -136,14 +135,14 @@ FindBox::FindBox(QWidget* parent)
     m_field->installEventFilter(this);
     connect(m_field, &Field::settled, this, &FindBox::look);
     connect(m_results, &FindResults::picked, this, &FindBox::pick);
-    retranslate();
-    onLanguageChange(this, [this] { retranslate(); });
+    m_field->setAccessibleName(tr("Search"));
+    showPlaceholder();
 }
 
 void FindBox::setPageFinder(std::function<QVector<FindHit>(const QString&)> finder)
 {
     m_findPages = std::move(finder);
-    retranslate();
+    showPlaceholder();
 }
 
 void FindBox::focusFind()
@@ -222,7 +221,7 @@ void FindBox::pick(int row)
     m_looked.clear();
     m_field->clear();
     if (row < m_pageHits)
-        Q_EMIT pageChosen(hit.pageId, hit.id);
+        Q_EMIT pageChosen(hit.pageId);
     else
         Q_EMIT chosen(hit.pageId, hit.id);
 }
@@ -266,11 +265,10 @@ bool FindBox::eventFilter(QObject* watched, QEvent* event)
     return QWidget::eventFilter(watched, event);
 }
 
-void FindBox::retranslate()
+void FindBox::showPlaceholder()
 {
     m_field->setPlaceholderText(m_findPages ? tr("Key, invoice, customer, merchant or page")
                                             : tr("Search ID, key, invoice, customer, amount, account"));
-    m_field->setAccessibleName(tr("Search"));
 }
 
 } // namespace tekil::ui

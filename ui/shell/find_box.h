@@ -55,7 +55,7 @@ public:
 Q_SIGNALS:
     void left(); // by Esc in an empty field
     void chosen(const QString& pageId, const QString& recordId);
-    void pageChosen(const QString& pageId, const QString& tab);
+    void pageChosen(const QString& pageId);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -66,7 +66,7 @@ private:
     void showAnswer();
     void showResults();
     void pick(int row);
-    void retranslate();
+    void showPlaceholder();
 
     Field* m_field;
     FindResults* m_results;

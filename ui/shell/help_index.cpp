@@ -28,7 +28,10 @@ QString headingOf(const QString& markdown)
 
 QString markdownIn(const QString& page, Language language)
 {
-    static const QHash<QString, QString> shared{{u"withdrawals"_s, u"transfers"_s}, {u"requests"_s, u"overview"_s}};
+    static const QHash<QString, QString> shared{
+        {u"withdrawals"_s, u"transfers"_s},   {u"requests"_s, u"overview"_s}, {u"payouts"_s, u"reconciliation"_s},
+        {u"clearing"_s, u"reconciliation"_s}, {u"import"_s, u"settlement"_s}, {u"alarms"_s, u"metrics"_s},
+        {u"providers"_s, u"setup"_s},         {u"settings"_s, u"setup"_s}};
     QFile file(u":/help/%1.%2.md"_s.arg(shared.value(page, page), language == Language::Turkish ? u"tr"_s : u"en"_s));
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }

@@ -14,7 +14,6 @@
 #include "ui/shell/setup/password_dialog.h"
 #include "ui/shell/standing_bands.h"
 #include "ui/shell/top_bar.h"
-#include "ui/toolkit/lists/tabbed_page.h"
 #include "ui/toolkit/page/desk_page.h"
 #include "ui/toolkit/page/page_title.h"
 #include "ui/toolkit/widgets/panels/rail.h"
@@ -70,12 +69,11 @@ MainWindow::MainWindow(const SignInPlace& place, const QString& login, EmbeddedE
     if (engine)
         connect(engine, &EmbeddedEngine::changed, this, &MainWindow::onEngine);
     connect(m_signIn, &SignInPage::setupWanted, this, &MainWindow::showFirstRun);
-    connect(m_drop, &FileDrop::dropped, this, [this](const QStringList& paths) {
-        lead(filePage()->id(), [paths](DeskPage* page) { page->takeFiles(paths); });
-    });
+    connect(m_drop, &FileDrop::dropped, this, [this](const QStringList& paths) { filePage()->takeFiles(paths); });
     connect(&m_seconds, &QTimer::timeout, this, &MainWindow::tick);
     m_seconds.start(1000);
     addShortcut(u"Ctrl+Shift+D"_s, [] { toggleTheme(); }, this);
+    addShortcut(u"Ctrl+Shift+U"_s, [] { toggleZone(); }, this);
     addShortcut(u"F1"_s, [this] { HelpWindow::open(m_page ? m_page->id() : u"getting-started"_s); }, this);
     setMinimumSize(px(1024), px(640));
     if (!restoreGeometry(QSettings().value(u"window/geometry"_s).toByteArray()))
@@ -208,8 +206,8 @@ void MainWindow::enter(Session* session)
     m_band->setEnvironment(m_signIn->place().environment);
     markEnvironment(this, m_signIn->place().environment);
     m_signIn->setEnabled(false);
-    m_frame = buildFrame();
-    m_stack->addWidget(m_frame);
+    buildFrame();
+    connect(m_session.get(), &Session::stateChanged, this, &MainWindow::showStanding);
     makePage(0);
 }
 
@@ -239,12 +237,7 @@ void MainWindow::connectSearch()
         });
     }
     m_top->findBox()->setPageFinder([this](const QString& text) { return findPages(m_entries, text); });
-    connect(m_top->findBox(), &FindBox::pageChosen, this, [this](const QString& pageId, const QString& tab) {
-        lead(pageId, [tab](DeskPage* page) {
-            if (auto* tabbed = qobject_cast<TabbedPage*>(page); tabbed && !tab.isEmpty())
-                tabbed->tabs()->setCurrentIndex(tab.toInt());
-        });
-    });
+    connect(m_top->findBox(), &FindBox::pageChosen, this, [this](const QString& pageId) { lead(pageId, {}); });
 }
 
 void MainWindow::begin()
@@ -253,7 +246,6 @@ void MainWindow::begin()
     fillRail();
     m_stack->setCurrentWidget(m_frame);
     m_signIn->setEnabled(true);
-    connect(m_session.get(), &Session::stateChanged, this, &MainWindow::showStanding);
     addShortcuts();
     fit();
     retitle();
@@ -270,6 +262,40 @@ void MainWindow::begin()
     leaveDemoStart();
 }
 
+// A rebuild would end the work of the old pages, and could not show again what cannot be read now.
+QString MainWindow::rebuildObstacle() const
+{
+    if (hasOpenForm())
+        return tr("Close the open form first.");
+    if (busyPage() || (filePage() && filePage()->hasTab()) || !m_session->acts().isIdle())
+        return tr("Wait until the work in progress has finished.");
+    return m_session->state().reads() ? QString() : tr("Wait until the connection is back.");
+}
+
+// Pages take their texts, numbers and times when they are made. A window that cannot be rebuilt now tries each second.
+void MainWindow::followFormatter()
+{
+    const bool isSame = m_builtWith.language() == formatter().language() && m_builtWith.zone() == formatter().zone();
+    if (isSame || !m_page || m_locked || QApplication::activePopupWidget() || !rebuildObstacle().isEmpty())
+        return;
+    const Step step = here();
+    const QVector<NewsBand::Item> unread = m_newsBand->items();
+    qDeleteAll(std::exchange(m_ownWindows, {}));
+    m_entries.clear();
+    m_pages.clear();
+    m_page = nullptr;
+    delete m_frame;
+    buildFrame();
+    for (const MakePage& make : std::as_const(m_makers))
+        if (DeskPage* made = make(m_session.get()))
+            addPage(made);
+    m_firstPage = step.page;
+    begin();
+    showStep(step);
+    for (const NewsBand::Item& item : unread)
+        m_newsBand->add(item.page, item.news);
+}
+
 void MainWindow::lock()
 {
     if (!m_frame || m_locked)
@@ -280,6 +306,7 @@ void MainWindow::lock()
         for (QDialog* dialog : window->findChildren<QDialog*>())
             if (dialog->isVisible()) {
                 dialog->hide();
+                dialog->setProperty(kHiddenByLock, true);
                 m_hiddenDialogs << dialog;
             }
     };
@@ -322,8 +349,11 @@ void MainWindow::unlock()
     m_page->refreshNow();
     m_page->focusContent();
     for (const QPointer<QDialog>& dialog : std::exchange(m_hiddenDialogs, {}))
-        if (dialog)
+        if (dialog) {
+            dialog->setProperty(kHiddenByLock, false);
             dialog->show();
+        }
+    followFormatter();
 }
 
 void MainWindow::leave()
@@ -345,8 +375,9 @@ void MainWindow::leave()
     retitle();
 }
 
-QWidget* MainWindow::buildFrame()
+void MainWindow::buildFrame()
 {
+    m_builtWith = formatter();
     auto* frame = new ReadingFrame;
     auto* column = new QVBoxLayout(frame);
     column->setContentsMargins(0, 0, 0, 0);
@@ -390,7 +421,8 @@ QWidget* MainWindow::buildFrame()
     connect(m_top, &TopBar::personMenuRequested, this, &MainWindow::showPersonMenu);
     m_pulse = new Pulse(m_session.get(), frame);
     connect(m_pulse, &Pulse::changed, this, &MainWindow::showStanding);
-    return frame;
+    m_frame = frame;
+    m_stack->addWidget(frame);
 }
 
 // The bands stand above page and inspector: they are about both, and stay coloured while those grow grey.
@@ -485,11 +517,14 @@ void MainWindow::openTab(const DeskPage* from, int tab)
 
 void MainWindow::openRecord(const QString& pageId, const QString& recordId)
 {
-    lead(pageOfRecord(pageId, recordId), [recordId](DeskPage* other) { other->open(recordId); });
+    const std::pair<QString, QString> place = placeOfRecord(pageId, recordId);
+    lead(place.first, [&place](DeskPage* other) { other->open(place.second); });
 }
 
 void MainWindow::openList(const QString& pageId, const QString& filter)
 {
+    if (DeskPage* importer = filePage(); importer && importer->id() == pageId)
+        return importer->chooseFiles(); // it opens once it has a file
     const std::pair<QString, QString> place = placeOfList(pageId, filter);
     lead(place.first, [&place](DeskPage* other) { other->showFiltered(place.second); });
 }
@@ -526,6 +561,11 @@ void MainWindow::go(QVector<Step>& from, QVector<Step>& to)
         return;
     const Step step = from.takeLast();
     to << here();
+    showStep(step);
+}
+
+void MainWindow::showStep(const Step& step)
+{
     showPage(step.page);
     m_page->goTo(step.place);
     if (!step.showsInspector)
@@ -594,13 +634,12 @@ void MainWindow::stepPage(int by)
     QVector<DeskPage*> all;
     for (const RailEntry& entry : std::as_const(m_entries))
         all << entry.pages;
+    all.removeIf([this](const DeskPage* page) { return !page->hasTab() && page != m_page; });
     lead(all.at((std::max<qsizetype>(all.indexOf(m_page), 0) + by + all.size()) % all.size())->id(), {});
 }
 
 void MainWindow::fillRail()
 {
-    if (!m_rail)
-        return;
     m_entries = railEntries(m_pages, m_session->facts().role);
     QVector<Rail::Item> items;
     for (const RailEntry& entry : std::as_const(m_entries))
@@ -686,8 +725,7 @@ void MainWindow::addShortcuts()
     addShortcut(u"Alt+Right"_s, [this] { goForward(); }, m_frame);
     addShortcut(u"Ctrl+L"_s, [this] { lock(); }, m_frame);
     if (filePage())
-        addShortcut(
-            u"Ctrl+O"_s, [this] { lead(filePage()->id(), [](DeskPage* page) { page->chooseFiles(); }); }, m_frame);
+        addShortcut(u"Ctrl+O"_s, [this] { filePage()->chooseFiles(); }, m_frame);
     addShortcut(u"F5"_s, [this] { m_page->refreshNow(); }, m_frame);
     addShortcut(
         u"F4"_s,
@@ -695,7 +733,6 @@ void MainWindow::addShortcuts()
         m_frame);
     addShortcut(u"Ctrl+Shift+Space"_s, [this] { m_session->setPaused(!m_session->isPaused()); }, m_frame);
     addShortcut(u"Ctrl+Shift+K"_s, [this] { m_page->showColumns(); }, m_frame);
-    addShortcut(u"Ctrl+Shift+U"_s, [] { toggleZone(); }, m_frame);
 }
 
 void MainWindow::showInspector()
@@ -724,11 +761,16 @@ void MainWindow::showPersonMenu(const QPoint& at)
     menu->addSeparator();
     menu->addAction(currentTheme() == Theme::Light ? tr("Dark theme") : tr("Light theme"),
                     QKeySequence(u"Ctrl+Shift+D"_s), this, [] { toggleTheme(); });
-    menu->addAction(formatter().zone() == QTimeZone::utc() ? tr("Local time") : tr("UTC time"),
-                    QKeySequence(u"Ctrl+Shift+U"_s), this, [] { toggleZone(); });
     const bool turkish = formatter().language() == Language::Turkish;
-    menu->addAction(turkish ? u"English"_s : u"Türkçe"_s, this,
-                    [turkish] { setLanguage(turkish ? Language::English : Language::Turkish); });
+    const QString obstacle = rebuildObstacle();
+    for (QAction* action : {menu->addAction(formatter().zone() == QTimeZone::utc() ? tr("Local time") : tr("UTC time"),
+                                            QKeySequence(u"Ctrl+Shift+U"_s), this, [] { toggleZone(); }),
+                            menu->addAction(turkish ? u"English"_s : u"Türkçe"_s, this, [turkish] {
+                                setLanguage(turkish ? Language::English : Language::Turkish);
+                            })})
+        action->setEnabled(obstacle.isEmpty());
+    if (!obstacle.isEmpty())
+        menu->addAction(obstacle)->setEnabled(false);
     menu->addSeparator();
     menu->addAction(tr("Help"), QKeySequence(u"F1"_s), this, [this] { HelpWindow::open(m_page->id()); });
     menu->popup(at);
@@ -780,6 +822,7 @@ void MainWindow::tick()
         lock();
     if (isMinimized())
         return;
+    followFormatter();
     m_top->tick();
     m_alarms->tick();
     for (DeskPage* page : std::as_const(m_pages))
@@ -896,9 +939,8 @@ void MainWindow::changeEvent(QEvent* event)
         m_session->setMinimized(isMinimized());
     if (event->type() != QEvent::LanguageChange)
         return;
-    fillRail();
+    followFormatter();
     retitle();
-    showStanding();
 }
 
 } // namespace tekil::ui

@@ -13,6 +13,7 @@
 #include "ui/toolkit/page/desk_page.h"
 #include "ui/toolkit/page/rail_entries.h"
 #include "ui/toolkit/widgets/panels/status_line.h"
+#include "ui/toolkit/widgets/text/format.h"
 
 #include <QDialog>
 #include <QPointer>
@@ -98,7 +99,9 @@ private:
     void leave();
     void fillConnectionMenu(QMenu* menu);
     void fillLockMenu(QMenu* menu);
-    QWidget* buildFrame();
+    void buildFrame();
+    QString rebuildObstacle() const;
+    void followFormatter();
     QWidget* buildMiddle();
     void addPage(DeskPage* page);
     void openRecord(const QString& pageId, const QString& recordId);
@@ -107,6 +110,7 @@ private:
     void lead(const QString& page, const std::function<void(DeskPage*)>& then);
     void remember();
     void go(QVector<Step>& from, QVector<Step>& to);
+    void showStep(const Step& step);
     Step here() const { return {m_page->id(), m_page->place(), m_page->showsInspector()}; }
     void showHistory();
     void showStanding();
@@ -142,6 +146,7 @@ private:
     SignInPage* m_signIn;
     std::unique_ptr<Session> m_session;
     QPointer<QWidget> m_frame;
+    Formatter m_builtWith; // the frame's language and zone
     QVector<DeskPage*> m_pages; // the frame's
     QVector<RailEntry> m_entries;
     QPointer<DeskPage> m_page;

@@ -50,18 +50,4 @@ void NewsBand::showNext()
     m_dismiss->setText(more > 0 ? tr("Dismiss (%n more)", nullptr, more) : tr("Dismiss"));
 }
 
-void NewsBand::changeEvent(QEvent* event)
-{
-    MessageBand::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    m_items.removeIf([](const Item& item) { return !item.news.translate; });
-    for (Item& item : m_items) {
-        const QStringList texts = item.news.translate();
-        item.news.sentence = texts.value(0);
-        item.news.whatToDo = texts.value(1);
-    }
-    showNext();
-}
-
 } // namespace tekil::ui

@@ -9,9 +9,15 @@ namespace tekil::ui {
 class NewsBand : public MessageBand {
     Q_OBJECT
 public:
+    struct Item {
+        QString page;
+        News news;
+    };
+
     explicit NewsBand(QWidget* parent = nullptr);
     // Later news of the same record take the place of earlier ones.
     void add(const QString& pageId, const News& news);
+    const QVector<Item>& items() const { return m_items; } // not yet dismissed
     Button* showButton() const { return m_show; }
     Button* dismissButton() const { return m_dismiss; }
 
@@ -19,14 +25,9 @@ Q_SIGNALS:
     void recordWanted(const QString& pageId, const QString& recordId);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void expire() override;
 
 private:
-    struct Item {
-        QString page;
-        News news;
-    };
     void showNext();
 
     QVector<Item> m_items;

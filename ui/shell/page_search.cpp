@@ -1,7 +1,6 @@
 #include "ui/shell/page_search.h"
 
 #include "ui/shell/help_index.h"
-#include "ui/toolkit/lists/tabbed_page.h"
 
 #include <QCoreApplication>
 
@@ -20,26 +19,15 @@ bool isNamed(const QStringList& names, const QString& text)
         names, [&wanted](const QString& name) { return QString(u' ' + foldedForSearch(name)).contains(wanted); });
 }
 
-FindHit placeHit(const RailEntry& entry, const DeskPage& page, const QString& title, const QString& tab = {})
+FindHit placeHit(const RailEntry& entry, const DeskPage& page)
 {
-    return {.id = tab,
+    return {.id = {},
             .icon = entry.item.icon == Icon::None ? Icon::Open : entry.item.icon,
-            .title = title,
+            .title = page.word(),
             .amount = {},
-            .detail = title == entry.item.word ? QString() : entry.item.word,
+            .detail = page.word() == entry.item.word ? QString() : entry.item.word,
             .by = QCoreApplication::translate("PageSearch", "page"),
             .pageId = page.id()};
-}
-
-QVector<FindHit> tabHits(const RailEntry& entry, const DeskPage& page, const QString& text)
-{
-    QVector<FindHit> hits;
-    const auto* tabbed = qobject_cast<const TabbedPage*>(&page);
-    for (int tab = 0; tabbed && tab < tabbed->tabs()->QTabBar::count(); ++tab)
-        if (const QString name = tabbed->tabs()->tabText(tab);
-            tabbed->tabs()->isTabVisible(tab) && isNamed({name}, text))
-            hits << placeHit(entry, page, name, QString::number(tab));
-    return hits;
 }
 
 } // namespace
@@ -54,9 +42,8 @@ QVector<FindHit> findPages(const QVector<RailEntry>& entries, const QString& tex
             QStringList names = helpTitles(page->id()) << page->word();
             if (page == entry.pages.front())
                 names << entry.item.word;
-            if (isNamed(names, text))
-                hits << placeHit(entry, *page, page->word());
-            hits << tabHits(entry, *page, text);
+            if (isNamed(names, text) && (page->hasTab() || !page->takesFiles()))
+                hits << placeHit(entry, *page);
         }
     std::ranges::stable_partition(hits, [&text](const FindHit& hit) { return isNamed({hit.title}, text); });
     return hits.mid(0, kMostPages);

@@ -5,8 +5,8 @@
 
 namespace tekil::ui {
 
-// The pages whose name, in either language, has words that begin with those of `text`. A rail entry's title and a
-// tab's name are known in the current language. A hit's id is empty, or the number of its tab.
+// The pages whose name, in either language, has words that begin with those of `text`. A rail entry's title is
+// known only in the current language.
 QVector<FindHit> findPages(const QVector<RailEntry>& entries, const QString& text);
 
 } // namespace tekil::ui

@@ -86,15 +86,6 @@ void PolledPage::showState()
     Q_EMIT statusChanged();
 }
 
-void PolledPage::changeEvent(QEvent* event)
-{
-    DeskPage::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange && isVisible()) {
-        present();
-        showState();
-    }
-}
-
 void PolledPage::showEvent(QShowEvent* event)
 {
     DeskPage::showEvent(event);

@@ -27,7 +27,7 @@ protected:
         std::function<void(const QVector<Rows>&)> store;
     };
     virtual Read nextRead() = 0;
-    virtual void present() = 0; // shows what was stored, in the current language
+    virtual void present() = 0; // shows what was stored
     virtual QString subtitle() const = 0;
     virtual std::int64_t pauseUs() const { return 0; } // between two reads
 
@@ -36,7 +36,6 @@ protected:
     QVBoxLayout* body() const { return m_body; }
     std::int64_t readAtUs() const { return m_readAtUs; } // on the server's clock
 
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:

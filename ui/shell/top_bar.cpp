@@ -4,7 +4,6 @@
 #include "ui/shell/find_box.h"
 #include "ui/toolkit/widgets/inputs/field.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 #include "ui/toolkit/widgets/text/role_words.h"
 #include "ui/toolkit/widgets/theme/state_shape.h"
 
@@ -174,7 +173,6 @@ TopBar::TopBar(Session* session, Environment environment, const QString& place, 
     connect(m_person, &QAbstractButton::clicked, this,
             [this] { Q_EMIT personMenuRequested(m_person->mapToGlobal(QPoint(0, m_person->height()))); });
     showState();
-    onLanguageChange(this, [this] { showState(); });
 }
 
 void TopBar::addTool(QWidget* tool)

@@ -237,9 +237,9 @@ private:
             return false;
         m_result.times.firstCausesUs = *causes;
         m_result.times.waitingItems = unknown->summary().all.items;
-        m_window->showPage(u"inbox"_s);
         for (int round = 0; round < kRounds; ++round) {
-            const auto rows = time(u"the inbox"_s, [page] { page->showFiltered({}); }, hasRows);
+            m_window->showPage(u"overview"_s);
+            const auto rows = time(u"the inbox"_s, [this] { m_window->showPage(u"inbox"_s); }, hasRows);
             const auto whole = time(
                 u"a refresh of the inbox"_s, [page] { page->refreshNow(); },
                 [this] { return m_window->session()->isIdle(); });

@@ -18,7 +18,7 @@ Result<ExportRun> exportPayments(const Profile& profile, const QString& password
 {
     Session session(profile, password);
     const payments::PaymentSource source(&session);
-    std::optional<TableExport> table = listExport(u"payments"_s, {}, source, {}, payments::paymentColumns());
+    std::optional<TableExport> table = listExport(u"payments"_s, {}, source, {});
     if (!table)
         return Error{ErrorCode::InvalidArgument, "the list of payments has no statement"};
     if (rows > 0) {

@@ -3,7 +3,6 @@
 #include "app/bench/console_runs/desk_run.h"
 #include "app/bench/measurements/desk_place.h"
 #include "app/bench/measurements/load.h"
-#include "ui/pages/transactions/payments/payments_page.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/shell/appearance.h"
 #include "ui/toolkit/db/worker.h"
@@ -49,12 +48,13 @@ Result<QStringList> filtersOf(const DeskPlace& place)
     QStringList more = kRareFilters;
     for (const std::string& filter : place.filters)
         more << QString::fromStdString(filter);
-    for (const ui::PresetView& view : ui::payments::paymentPresets())
+    const ui::FilterSyntax syntax = ui::payments::paymentSyntax();
+    for (const ui::PresetView& view : syntax.presets)
         more << view.filter;
-    for (const QString& offer : ui::payments::filterOffers()) {
+    for (const QString& offer : syntax.completions()) {
         if (!offer.endsWith(u':'))
             more << offer;
-        else if (std::ranges::none_of(more + ui::payments::filterOffers(), [&offer](const QString& filter) {
+        else if (std::ranges::none_of(more + syntax.completions(), [&offer](const QString& filter) {
                      return filter != offer && filter.startsWith(offer);
                  }))
             return Error{ErrorCode::NotFound, "no filter has a value for " + offer.toStdString()};
@@ -93,7 +93,7 @@ void tell(const ui::bench::DeskTimes& times, Report& report)
     report.figure("inboxFirst", "the inbox's rows painted, the first time", milliseconds(times.firstInboxUs), "ms");
     report.figure("wholeInboxFirst", "the Unknown page with its causes, the first time",
                   milliseconds(times.firstCausesUs), "ms");
-    report.figure("inboxP50", "the inbox's rows painted, p50", milliseconds(times.inboxUs, 500), "ms");
+    report.figure("inboxP50", "the inbox opened from another page, p50", milliseconds(times.inboxUs, 500), "ms");
     report.figure("wholeInboxP50", "a refresh of its rows and counts, p50", milliseconds(times.wholeInboxUs, 500),
                   "ms");
     int filter = 0, page = 0;

@@ -8,6 +8,7 @@ select r.request_id::text, r.kind, r.object_id, r.state, r.version, r.effect_has
 {{where}}
 {{order}}
  limit :limit
+--@ shared r reference=r.invoice_id assignee=t.taken_by
 --@ where for_me
    and not r.is_mine and r.request_id = any (array(select i.object_id::uuid from console.inbox i where i.kind = 'request' and i.status = 'pending'))
    and (r.may_decide or not exists (select from console.action_kind k where k.may_decide)
@@ -20,37 +21,16 @@ select r.request_id::text, r.kind, r.object_id, r.state, r.version, r.effect_has
 --@ where expired
    and (r.state in ('expired', 'stale')
         or r.state = 'pending' and r.expires_us <= (extract(epoch from clock_timestamp()) * 1000000)::bigint)
---@ where assignee
-   and case :assignee::text when 'me' then t.is_mine when 'nobody' then t.taken_by is null else t.taken_by = :assignee end
 --@ where operation
-   and :operation_id::uuid in (r.request_id, r.operation_id)
+   and :operation::uuid in (r.request_id, r.operation_id)
 --@ where word
    and (r.invoice_id like :word_prefix or :word in (r.requested_by, r.object_id))
---@ where invoice
-   and r.invoice_id = :invoice
---@ where invoice_prefix
-   and r.invoice_id like :invoice_prefix
---@ where merchant
-   and r.merchant = :merchant
 --@ where provider
    and (:provider in (r.provider, r.about ->> 'provider') or r.about -> 'providers' @> to_jsonb(:provider::text)
         or :provider = (select c.provider from console.reconciliation_case c
                          where r.about -> 'caseKind' is not null and c.case_id = substring(r.object_id from '^[0-9]{1,18}$')::bigint))
---@ where currency
-   and r.currency = :currency
---@ where amount_over
-   and r.amount_minor > :amount_over::numeric * 10::numeric ^ r.exponent
---@ where amount_from
-   and r.amount_minor >= :amount_from::numeric * 10::numeric ^ r.exponent
---@ where amount_under
-   and r.amount_minor < :amount_under::numeric * 10::numeric ^ r.exponent
---@ where amount_to
-   and r.amount_minor <= :amount_to::numeric * 10::numeric ^ r.exponent
---@ where amount
-   and r.amount_minor = :amount::numeric * 10::numeric ^ r.exponent
---@ where created_from
+--@ where created
    and r.created_us >= :created_from::bigint
---@ where created_before
    and r.created_us < :created_before::bigint
 --@ order oldest
  order by r.created_at, r.request_id

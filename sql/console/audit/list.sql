@@ -11,7 +11,7 @@ select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.object, l.
                   where p.operation_id = substring(l.object from '^payment ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid),
                 case when starts_with(l.object, 'withdrawal ') then (
                     select jsonb_build_object('payment', 'withdrawal/' || m.movement_id) from console.movement m
-                     where m.movement_id = substring(l.object from '^withdrawal ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid) end)::text
+                     where m.movement_id = substring(l.object from '^withdrawal ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid) end)::text as about
   from console.audit_log l
  where true
 {{where}}
@@ -38,9 +38,9 @@ select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.object, l.
                               where p.operation_id = substring(l.object from '^payment ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid
                                 and starts_with(p.invoice_id, :invoice) offset 0) end)
 --@ where from
-   and l.at >= timestamptz 'epoch' + interval '1 microsecond' * :from_us::bigint
+   and l.at >= timestamptz 'epoch' + interval '1 microsecond' * :from::bigint
 --@ where until
-   and l.at < timestamptz 'epoch' + interval '1 microsecond' * :until_us::bigint
+   and l.at < timestamptz 'epoch' + interval '1 microsecond' * :until::bigint
 --@ after older
    and (l.at, l.entry_id) < (timestamptz 'epoch' + interval '1 microsecond' * :cursor_us::bigint, :cursor_id::bigint)
 --@ after older_or_same

@@ -1,7 +1,7 @@
 -- A page of the handover: work items with their assignee and latest note, or (kind `note`) the notes written since the chosen time.
 select h.id, h.kind, h.record_id, h.opened_us, h.closed_us, h.status, h.subject, h.facts::text, h.amount_minor, h.currency,
        case when h.kind = 'note' then n.written_by
-            else (select t.taken_by from console.desk_item t where t.kind = h.desk_kind and t.object_id = h.desk_id) end,
+            else (select t.taken_by from console.desk_item t where t.kind = h.desk_kind and t.object_id = h.desk_id) end as person,
        n.note, n.written_by
   from (select w.kind || '/' || w.item_id as id, w.kind, case w.kind when 'refund' then w.item_id else w.record_id end as record_id,
                (extract(epoch from coalesce(w.opened_at, w.closed_at)) * 1000000)::bigint as opened_us,

@@ -6,12 +6,13 @@ with hit as materialized (
     select u.opened_at from console.inbox u where true
 {{where}}
 )
-select page.item_id, page.opened_us, page.weight::text, :as_of::bigint, (select count(*) from hit),
-       (select exists (select from console.engine_instance e where e.state = 'running' and 'recovery' = any (e.roles))),
+select page.item_id, page.opened_us, page.weight::text, :as_of::bigint as as_of_us, (select count(*) from hit) as total,
+       (select exists (select from console.engine_instance e where e.state = 'running' and 'recovery' = any (e.roles))) as engine_inquires,
        page.assignee <> all (array(select a.usename::text from pg_stat_activity a where a.datname = current_database() and a.usename is not null))
-           and page.assignee is not null,
-       to_jsonb(page)::text, console.file_says((select console.file_evidence()), page.object_id, page.provider, page.currency, page.amount_minor),
-       page.provider = any (array(select v.name from console.provider v where v.can_inquiry))
+           and page.assignee is not null as is_away,
+       to_jsonb(page)::text as item,
+       console.file_says((select console.file_evidence()), page.object_id, page.provider, page.currency, page.amount_minor) as evidence,
+       page.provider = any (array(select v.name from console.provider v where v.can_inquiry)) as can_inquire
   from (select u.*, k.weight from console.inbox u
          cross join lateral (select case when :by_deadline::boolean then coalesce((u.details ->> 'deadline_us')::numeric, 9e18)
                                          else coalesce(u.amount_minor * 10::numeric ^ (4 - u.exponent), 0)
@@ -21,12 +22,9 @@ select page.item_id, page.opened_us, page.weight::text, :as_of::bigint, (select 
 {{after}}
 {{order}}
          limit :limit) page
+--@ shared u
 --@ where unknown
    and u.kind in ('payment', 'refund', 'withdrawal')
---@ where kind
-   and u.kind = :kind
---@ where assignee
-   and case :assignee::text when 'me' then u.assignee = session_user when 'nobody' then u.assignee is null else u.assignee = :assignee end
 --@ where role
    and u.details ->> 'role' = :role
 --@ where cause
@@ -39,37 +37,9 @@ select page.item_id, page.opened_us, page.weight::text, :as_of::bigint, (select 
    and u.opened_at > timestamptz 'epoch' + interval '1 microsecond' * :age_from::bigint
    and u.opened_at <= timestamptz 'epoch' + interval '1 microsecond' * :age_to::bigint
 --@ where operation
-   and u.record_id = :operation_id::uuid
+   and u.record_id = :operation::uuid
 --@ where word
    and (u.reference like :word_prefix or starts_with(u.idempotency_key, :word))
---@ where invoice
-   and u.reference = :invoice
---@ where invoice_prefix
-   and u.reference like :invoice_prefix
---@ where key
-   and u.idempotency_key = :key
---@ where key_prefix
-   and u.idempotency_key like :key_prefix
---@ where merchant
-   and u.merchant = :merchant
---@ where provider
-   and u.provider = :provider
---@ where currency
-   and u.currency = :currency
---@ where amount_over
-   and u.amount_minor > :amount_over::numeric * 10::numeric ^ u.exponent
---@ where amount_from
-   and u.amount_minor >= :amount_from::numeric * 10::numeric ^ u.exponent
---@ where amount_under
-   and u.amount_minor < :amount_under::numeric * 10::numeric ^ u.exponent
---@ where amount_to
-   and u.amount_minor <= :amount_to::numeric * 10::numeric ^ u.exponent
---@ where amount
-   and u.amount_minor = :amount::numeric * 10::numeric ^ u.exponent
---@ where created_from
-   and u.opened_at >= timestamptz 'epoch' + interval '1 microsecond' * :created_from::bigint
---@ where created_before
-   and u.opened_at < timestamptz 'epoch' + interval '1 microsecond' * :created_before::bigint
 --@ after older
    and (u.opened_at, u.item_id collate "C") < (timestamptz 'epoch' + interval '1 microsecond' * :cursor_us::bigint, :cursor_id::text)
 --@ after older_or_same

@@ -62,22 +62,19 @@ member as (
      where (i.is_hit or i.cluster is null) and i.rank < 20
        and jsonb_exists((select jsonb_object_agg(p.key, true) from page p), coalesce(i.cluster, i.problem))
      group by 1)
-select p.id, p.weight::text, :as_of::bigint, n.mine, n.others, n.labels,
+select p.id, p.weight::text, :as_of::bigint as as_of_us, n.mine, n.others, n.labels,
        (to_jsonb(p) || jsonb_build_object('item_ids', (select jsonb_object_agg(m.key, m.ids) from member m) -> p.key,
             'details', case when :with_details::boolean then to_jsonb(console.item_details(p.kind, split_part(p.subject_id, '/', 2))) end,
             'opened_us', (extract(epoch from p.opened_at) * 1000000)::bigint,
             'last_us', (extract(epoch from p.last_at) * 1000000)::bigint,
-            'deadline_us', (extract(epoch from p.deadline_at) * 1000000)::bigint))::text
+            'deadline_us', (extract(epoch from p.deadline_at) * 1000000)::bigint))::text as problem
   from page p, counted n
 {{order}}
---@ where kind
-   and u.kind = :kind
---@ where assignee
-   and case :assignee::text when 'me' then u.assignee = session_user when 'nobody' then u.assignee is null else u.assignee = :assignee end
+--@ shared u
 --@ where role
    and u.role = :role
 --@ where operation
-   and :operation_id::uuid::text in (u.object_id, u.payment_id::text, split_part(u.problem, '/', 2))
+   and :operation::uuid::text in (u.object_id, u.payment_id::text, split_part(u.problem, '/', 2))
 --@ where payment
    and u.payment_id::text = lower(:payment)
 --@ where words
@@ -87,40 +84,12 @@ select p.id, p.weight::text, :as_of::bigint, n.mine, n.others, n.labels,
                              case when u.kind <> 'message' then u.object_id end) ilike '% ' || w.pattern
                    or jsonb_exists(w.labels, concat_ws(' ', u.kind, replace(coalesce(u.detail, ''), ' ', '_'), u.step, u.cause)) or jsonb_exists(w.roles, u.role)
                    or w.invoice and u.payment_id is not null or starts_with(u.amount_minor::text, w.amount) is true))
---@ where invoice
-   and u.reference = :invoice
---@ where invoice_prefix
-   and u.reference like :invoice_prefix
---@ where key
-   and u.idempotency_key = :key
---@ where key_prefix
-   and u.idempotency_key like :key_prefix
---@ where merchant
-   and u.merchant = :merchant
---@ where provider
-   and u.provider = :provider
---@ where currency
-   and u.currency = :currency
 --@ where type
    and case u.kind when 'message' then u.object_id ilike '%\_' || replace(:type, '.', '') || '%' else u.cause = :type end
 --@ where stage
    and u.kind = 'message' and u.cause = :stage
 --@ where severity
    and u.kind = 'case' and u.is_critical = (:severity::text = 'critical')
---@ where amount_over
-   and u.amount_minor > :amount_over::numeric * 10::numeric ^ u.exponent
---@ where amount_from
-   and u.amount_minor >= :amount_from::numeric * 10::numeric ^ u.exponent
---@ where amount_under
-   and u.amount_minor < :amount_under::numeric * 10::numeric ^ u.exponent
---@ where amount_to
-   and u.amount_minor <= :amount_to::numeric * 10::numeric ^ u.exponent
---@ where amount
-   and u.amount_minor = :amount::numeric * 10::numeric ^ u.exponent
---@ where created_from
-   and u.opened_at >= timestamptz 'epoch' + interval '1 microsecond' * :created_from::bigint
---@ where created_before
-   and u.opened_at < timestamptz 'epoch' + interval '1 microsecond' * :created_before::bigint
 --@ after older
    and (k.weight, p.id) < (:cursor_weight::numeric, :cursor_id::text)
 --@ after older_or_same

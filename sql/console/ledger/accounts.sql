@@ -9,28 +9,25 @@ select a.account_id, a.owner_name, a.kind, a.purpose, a.provider, a.currency, a.
 {{after}}
 {{order}}
  limit :limit
---@ where number
-   and a.account_id = :number::bigint
---@ where range
-   and a.account_id between :range_from::bigint and :range_to::bigint
+--@ shared a
+--@ where account
+   and a.account_id = :account::bigint
+--@ where account_range
+   and a.account_id between :account_from::bigint and :account_to::bigint
 --@ where owner
    and (a.owner_name ilike :owner or a.owner_name collate "C" ilike :owner
         or case when a.kind = 'system' then concat_ws(' ', :purposes::jsonb ->> a.purpose, a.provider)
                 when a.purpose = 'collection' then concat_ws(' ', a.owner_name, :purposes::jsonb ->> a.purpose) end ilike :owner)
---@ where kind
-   and a.kind = :kind
---@ where currency
-   and a.currency = :currency
---@ where status
-   and a.status = :status
+--@ where state
+   and a.status = :state
 --@ after older
-   and a.account_id < :cursor::bigint
+   and a.account_id < :cursor_id::bigint
 --@ after older_or_same
-   and a.account_id <= :cursor::bigint
+   and a.account_id <= :cursor_id::bigint
 --@ after newer
-   and a.account_id > :cursor::bigint
+   and a.account_id > :cursor_id::bigint
 --@ after newer_or_same
-   and a.account_id >= :cursor::bigint
+   and a.account_id >= :cursor_id::bigint
 --@ order newest
  order by a.account_id desc
 --@ order oldest

@@ -22,17 +22,19 @@ above as materialized (
 select e.transaction_id::text, e.line, e.posted_us,
        case when o.kind = 'chargeback' and (select c.amount_minor < 0 from console.posted_correction c where c.transaction_id = e.transaction_id)
                    then 'dispute_won'
-            when o.kind = 'charge' and a.kind = 'customer' and e.amount_minor > 0 then 'top_up' else o.kind end,
-       coalesce(o.operation_id, (select t.kind || '/' || t.movement_id from console.movement_posting t where t.transaction_id = e.transaction_id)),
+            when o.kind = 'charge' and a.kind = 'customer' and e.amount_minor > 0 then 'top_up' else o.kind end as entry_kind,
+       coalesce(o.operation_id, (select t.kind || '/' || t.movement_id from console.movement_posting t where t.transaction_id = e.transaction_id))
+           as record,
        e.amount_minor, a.currency, a.exponent,
        (a.posted_minor - case a.normal_side when 'credit' then 1 else -1 end
            * (m.moved + coalesce(sum(e.amount_minor) over (order by e.posted_at desc, e.transaction_id desc, e.line desc
-                                     rows between unbounded preceding and 1 preceding), 0)))::bigint,
+                                     rows between unbounded preceding and 1 preceding), 0)))::bigint as balance_minor,
        o.accounts, o.account_id, o.owner_name,
        coalesce((select p.invoice_id from console.payment p where p.operation_id = o.operation_id::uuid),
-                (select t.reference from console.movement_posting t where t.transaction_id = e.transaction_id)),
+                (select t.reference from console.movement_posting t where t.transaction_id = e.transaction_id)) as reference,
        case when o.kind = 'reversal' then (
-           select 'refund/' || r.operation_id from console.balance_reservation r where r.operation_id = e.transaction_id and r.holder = 'refund') end,
+           select 'refund/' || r.operation_id from console.balance_reservation r where r.operation_id = e.transaction_id and r.holder = 'refund')
+       end as refund,
        other.kind, other.purpose, other.provider
   from page e
   cross join above m

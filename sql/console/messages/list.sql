@@ -20,6 +20,7 @@ select m.id, m.stage, m.operation_id::text, m.type, m.state, m.tries, m.next_us,
           limit :limit)) m
 {{order}}
  limit :limit
+--@ shared m reference=m.invoice_id
 --@ where parked
    and m.state = 'parked'
 --@ where waiting
@@ -28,16 +29,12 @@ select m.id, m.stage, m.operation_id::text, m.type, m.state, m.tries, m.next_us,
    and (m.next_at > statement_timestamp() or m.is_endpoint_disabled)
 --@ where stage
    and m.stage = :stage
---@ where merchant
-   and m.merchant = :merchant
 --@ where type
    and m.type = :type
 --@ where payment
    and m.operation_id = :payment::uuid
 --@ where word
-   and starts_with(m.invoice_id, :invoice)
---@ where invoice
-   and m.invoice_id = :invoice
+   and m.invoice_id like :word_prefix
 --@ after older
    and (m.next_at, m.id) < (to_timestamp(0) + interval '1 microsecond' * :cursor_us::bigint, :cursor_id)
 --@ after older_or_same

@@ -1,7 +1,7 @@
 -- A page of the items behind a count of the Overview, by (at, item_id). As in sql/console/payments/list.sql, the spans come in the
 -- list's order, and the lateral joins keep it. The filter only chooses the spans and their paths.
 select i.item_id, i.at_us, i.path, i.requests, i.record_id::text, r.kind, r.shown_status, r.amount_minor, r.exponent, r.currency,
-       r.reference, r.merchant, coalesce(i.request_key collate "default", r.idempotency_key)
+       r.reference, r.merchant, coalesce(i.request_key collate "default", r.idempotency_key) as key
   from (select page.*
           from console.flow_spans(jsonb_build_object() {{hint}}, :limit) span
          cross join lateral (
@@ -17,11 +17,9 @@ select i.item_id, i.at_us, i.path, i.requests, i.record_id, i.request_key
 --@ where flow
 --@ hint flow
    || jsonb_build_object('flow', :flow::text)
---@ where created_from
---@ hint created_from
+--@ where created
+--@ hint created
    || jsonb_build_object('since', :created_from::bigint)
---@ where created_before
---@ hint created_before
    || jsonb_build_object('until', :created_before::bigint)
 --@ after older
    and ((i.at, i.item_id) < (timestamptz 'epoch' + interval '1 microsecond' * :cursor_us::bigint, :cursor_id::text)) is true

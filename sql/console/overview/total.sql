@@ -3,9 +3,7 @@ select t.items, t.requests from console.flow_total(jsonb_build_object() {{hint}}
 --@ where flow
 --@ hint flow
    || jsonb_build_object('flow', :flow::text)
---@ where created_from
---@ hint created_from
+--@ where created
+--@ hint created
    || jsonb_build_object('since', :created_from::bigint)
---@ where created_before
---@ hint created_before
    || jsonb_build_object('until', :created_before::bigint)

@@ -8,12 +8,12 @@ select page.*
  cross join lateral (
 select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p.created_us, p.invoice_id, p.idempotency_key,
        p.merchant, p.customer_id, p.provider, p.account_id, p.payment_type,
-       exists (select from console.payment_request r where r.is_open and r.operation_id = p.operation_id),
-       case when p.may_cost_otherwise then console.payment_summary(p.operation_id)::text end,
+       exists (select from console.payment_request r where r.is_open and r.operation_id = p.operation_id) as has_request,
+       case when p.may_cost_otherwise then console.payment_summary(p.operation_id)::text end as summary,
        case when p.stage in ('AwaitingCustomer', 'Authorized') then (
-           select coalesce(s.authorized_until_us, s.page_expires_us) from console.staged_payment s where s.operation_id = p.operation_id) end,
-       coalesce(p.decline_code, p.failure_code),
-       p.ledger_status = 'Completed' and exists (select from console.held_payment h where h.operation_id = p.operation_id offset 0)
+           select coalesce(s.authorized_until_us, s.page_expires_us) from console.staged_payment s where s.operation_id = p.operation_id) end as expires_us,
+       coalesce(p.decline_code, p.failure_code) as failure_code,
+       p.ledger_status = 'Completed' and exists (select from console.held_payment h where h.operation_id = p.operation_id offset 0) as is_held
   from console.payment p
  where p.created_at >= span.since and p.created_at < span.until
 {{where}}
@@ -49,7 +49,7 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ hint partly_refunded
    || jsonb_build_object('refund', 'part')
 --@ where operation
-   and p.operation_id = :operation_id::uuid
+   and p.operation_id = :operation::uuid
 --@ hint operation
    || jsonb_build_object('own_index', true)
 --@ where ids
@@ -191,13 +191,11 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
                                where c.amount_minor = :amount::numeric * 10::numeric ^ c.exponent))
 --@ hint amount
    || jsonb_build_object('amount', :amount::numeric)
---@ where created_from
+--@ where created
    and p.created_at >= timestamptz 'epoch' + interval '1 microsecond' * :created_from::bigint
---@ hint created_from
-   || jsonb_build_object('created_from', :created_from::bigint)
---@ where created_before
    and p.created_at < timestamptz 'epoch' + interval '1 microsecond' * :created_before::bigint
---@ hint created_before
+--@ hint created
+   || jsonb_build_object('created_from', :created_from::bigint)
    || jsonb_build_object('created_before', :created_before::bigint)
 --@ where retried
    and exists (select from console.key_retry k

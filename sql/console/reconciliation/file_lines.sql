@@ -1,7 +1,8 @@
 -- A page of a file's lines. Ordered by a sum, which no index has: the planner would else walk all lines of all files in search of
 -- this one's.
 select l.line_id, l.physical_line, l.kind, l.amount_minor, l.currency, l.exponent,
-       coalesce(l.payment_id::text, 'withdrawal/' || l.withdrawal_id), coalesce(l.invoice_id, l.withdrawal_reference), l.rule,
+       coalesce(l.payment_id::text, 'withdrawal/' || l.withdrawal_id) as record,
+       coalesce(l.invoice_id, l.withdrawal_reference) as invoice, l.rule,
        l.provider_reference, l.event_us
   from console.settlement_line l
  where l.file_id = :file_id::bigint
@@ -9,13 +10,13 @@ select l.line_id, l.physical_line, l.kind, l.amount_minor, l.currency, l.exponen
 {{order}}
  limit :limit
 --@ after older
-   and l.line_id < :cursor::bigint
+   and l.line_id < :cursor_id::bigint
 --@ after older_or_same
-   and l.line_id <= :cursor::bigint
+   and l.line_id <= :cursor_id::bigint
 --@ after newer
-   and l.line_id > :cursor::bigint
+   and l.line_id > :cursor_id::bigint
 --@ after newer_or_same
-   and l.line_id >= :cursor::bigint
+   and l.line_id >= :cursor_id::bigint
 --@ order newest
  order by l.line_id + 0 desc
 --@ order oldest

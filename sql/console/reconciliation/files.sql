@@ -1,9 +1,9 @@
 -- A page of settlement files, newest first by (imported_at, file_id), with what each leaves open: how many lines and payments, how
 -- many of them have a case, and the money of the first currency with how many currencies there are.
-select f.file_id, f.imported_us, f.name, f.provider, f.day, f.read_count, f.inserted_count + f.known_count, f.state, f.proof,
-       f.consequences, f.imported_by, o.open, o.cases, o.lines, o.difference_minor, o.currency, o.exponent, o.currencies,
+select f.file_id, f.imported_us, f.name, f.provider, f.day, f.read_count, f.inserted_count + f.known_count as line_count, f.state,
+       f.proof, f.consequences, f.imported_by, o.open, o.cases, o.lines, o.difference_minor, o.currency, o.exponent, o.currencies,
        exists (select from console.action_request r
-                where r.kind in ('apply_settlement', 'void_settlement') and r.object_id = f.file_id::text and r.is_open)
+                where r.kind in ('apply_settlement', 'void_settlement') and r.object_id = f.file_id::text and r.is_open) as has_request
   from console.settlement_file f
  cross join lateral (
        select coalesce(sum(s.times), 0)::bigint as open, coalesce(sum(s.cases), 0)::bigint as cases, coalesce(sum(s.lines), 0)::bigint as lines,

@@ -3,7 +3,7 @@ select p.payout_id::text, p.pays_on::text, p.state, p.amount_minor, p.currency, 
        p.merchant_no, p.file_name,
        exists (select from console.action_request r
                 where r.is_open and (r.kind = 'undo_arrival' and r.object_id = 'arrival-' || p.arrival_id
-                                     or r.kind in ('force_match', 'write_off') and r.object_id = p.case_id::text))
+                                     or r.kind in ('force_match', 'write_off') and r.object_id = p.case_id::text)) as has_request
   from console.payout p
  where true
 {{where}}

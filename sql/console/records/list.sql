@@ -1,13 +1,14 @@
 -- A page of refunds, transfers, withdrawals or disputes by (created_at, record_id), with the filters that the page offers; or the
 -- withdrawals that an approver wants. The last column: a request about the record awaits approval.
-select p.record_id::text, to_jsonb(p)::text,
-       p.status in ('Unknown', 'open') and (console.item_details(p.kind, p.record_id::text)).request_id is not null
+select p.record_id::text, to_jsonb(p)::text as record, p.created_us,
+       p.status in ('Unknown', 'open') and (console.item_details(p.kind, p.record_id::text)).request_id is not null as has_request
   from console.record p
  where true
 {{where}}
 {{after}}
 {{order}}
  limit :limit
+--@ shared p opened_at=p.created_at
 --@ where refund
    and p.kind = 'refund'
 --@ where dispute
@@ -19,7 +20,7 @@ select p.record_id::text, to_jsonb(p)::text,
 --@ where state
    and (replace(p.shown_status, 'Corrected', '') = :state or p.status = 'open' and :state = 'Open')
 --@ where operation
-   and p.record_id = :operation_id::uuid
+   and p.record_id = :operation::uuid
 --@ where word
    and (p.reference like :word_prefix
         or p.idempotency_key between :word and :word::text || chr(1114111) and p.idempotency_key like :word_prefix
@@ -28,8 +29,6 @@ select p.record_id::text, to_jsonb(p)::text,
    and (p.reference = :reference or p.provider_reference = :reference)
 --@ where invoice
    and p.payment_id = any (array(select x.operation_id from console.payment x where x.invoice_id = :invoice))
---@ where invoice_prefix
-   and p.reference like :invoice_prefix
 --@ where destination
    and p.destination = :destination
 --@ where metadata
@@ -43,30 +42,6 @@ select p.record_id::text, to_jsonb(p)::text,
 --@ where account_range
    and (p.account_id between :account_from::bigint and :account_to::bigint
         or p.to_account_id between :account_from::bigint and :account_to::bigint)
---@ where key
-   and p.idempotency_key = :key
---@ where key_prefix
-   and p.idempotency_key like :key_prefix
---@ where merchant
-   and p.merchant = :merchant
---@ where provider
-   and p.provider = :provider
---@ where currency
-   and p.currency = :currency
---@ where amount_over
-   and p.amount_minor > :amount_over::numeric * 10::numeric ^ p.exponent
---@ where amount_from
-   and p.amount_minor >= :amount_from::numeric * 10::numeric ^ p.exponent
---@ where amount_under
-   and p.amount_minor < :amount_under::numeric * 10::numeric ^ p.exponent
---@ where amount_to
-   and p.amount_minor <= :amount_to::numeric * 10::numeric ^ p.exponent
---@ where amount
-   and p.amount_minor = :amount::numeric * 10::numeric ^ p.exponent
---@ where created_from
-   and p.created_at >= timestamptz 'epoch' + interval '1 microsecond' * :created_from::bigint
---@ where created_before
-   and p.created_at < timestamptz 'epoch' + interval '1 microsecond' * :created_before::bigint
 --@ after older
    and (p.created_at, p.record_id) < (timestamptz 'epoch' + interval '1 microsecond' * :cursor_us::bigint, :cursor_id::uuid)
 --@ after older_or_same

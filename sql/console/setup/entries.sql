@@ -2,7 +2,7 @@
 select e.id, e.settings::text,
        (select r.request_id::text from console.action_request r
          where r.kind = 'change_' || n.noun and r.object_id = coalesce(e.settings ->> 'operatorId', e.id)
-           and r.state in ('pending', 'approved', 'executing', 'unknown') limit 1),
+           and r.state in ('pending', 'approved', 'executing', 'unknown') limit 1) as request_id,
        n.noun
   from unnest(string_to_array(:nouns, ' ')) with ordinality n (noun, place)
  cross join lateral console.setup_entries(n.noun) e

@@ -27,8 +27,7 @@ class DailyUseTest : public ConsoleTest {
     {
         m_window = m_console->signInAt(pageId, login);
         settle();
-        const auto* tabbed = qobject_cast<TabbedPage*>(m_window->page());
-        return static_cast<ListPage*>(tabbed ? tabbed->current() : m_window->page());
+        return static_cast<ListPage*>(m_window->page());
     }
     QString refunded(const std::string& invoice, std::int64_t minor)
     {

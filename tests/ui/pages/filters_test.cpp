@@ -122,7 +122,7 @@ private Q_SLOTS:
         QTest::keyClick(days, Qt::Key_7); // ignored: dates are typed in the field
         QTest::keyClick(days, Qt::Key_Right);
         QTest::keyClick(days, Qt::Key_Return);
-        QCOMPARE(list->filter(), u"amount>10 key:shop* created:2026-03-02.. \"invoice:A 1\""_s);
+        QCOMPARE(list->filter(), u"amount>10 key:shop* created:2026-03-02.. invoice:\"A 1\""_s);
 
         typeInto(input<DayField>(list, u"Created to"_s), u"2026-01-01"_s);
         QVERIFY(list->filterField()->error().contains(u"ends before it begins"_s));

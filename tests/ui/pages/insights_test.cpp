@@ -139,7 +139,7 @@ private Q_SLOTS:
         QVERIFY2(lines.value(1).contains(u",TRY,2500.00,75.00,"_s), qPrintable(lines.join(u'\n')));
         QVERIFY(lines.value(2).startsWith(u"Period before,"_s) && lines.value(2).contains(u",TRY,1000.00,50.00,"_s));
 
-        page->findChild<CountTabs*>()->setCurrentIndex(static_cast<int>(insights::Tab::Declines));
+        page->breakdownChoice()->setCurrentIndex(static_cast<int>(insights::Tab::Declines));
         settle();
         QTest::keyClick(page->table()->mainView(), Qt::Key_Return);
         QCOMPARE(listedPayments(window), 1);

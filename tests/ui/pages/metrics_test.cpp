@@ -4,6 +4,7 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
+#include "ui/pages/metrics/alarms_page.h"
 #include "ui/pages/metrics/metrics_page.h"
 #include "ui/pages/metrics/threshold_dialog.h"
 #include "ui/pages/overview/overview_page.h"
@@ -33,6 +34,12 @@ class MetricsPageTest : public ConsoleTest {
     Q_OBJECT
 
     MetricsPage* m_page = nullptr;
+
+    metrics::AlarmsPage* showAlarms() const
+    {
+        m_window->showPage(u"alarms"_s);
+        return static_cast<metrics::AlarmsPage*>(m_window->page());
+    }
     qint64 m_start = 0; // the first sampled second
 
     // One engine's traffic for one merchant, in each of the seconds `first` to `last` after m_start.
@@ -404,10 +411,11 @@ private Q_SLOTS:
         m_console->sql("update tekil.merchant set name = 'anadolu-elektronik-haberlesme-ve-perakende-' || merchant_id");
         open();
         m_window->resize(1280, 720);
-        auto* overview = static_cast<overview::OverviewPage*>(m_window->page(u"overview"_s));
-        QCOMPARE(overview->headlineCharts().size(), 5);
         for (const Language language : {Language::Turkish, Language::English}) {
             setLanguage(language);
+            m_page = static_cast<MetricsPage*>(m_window->page(u"metrics"_s));
+            auto* overview = static_cast<overview::OverviewPage*>(m_window->page(u"overview"_s));
+            QCOMPARE(overview->headlineCharts().size(), 5);
             view(u"peak_tps merchant"_s);
             QCOMPARE(misreadTexts(*m_page), QStringList());
             m_window->showPage(u"overview"_s);
@@ -454,9 +462,9 @@ private Q_SLOTS:
     void aThresholdChangesOnlyAfterASecondPersonApproves()
     {
         open(u"finance1"_s);
-        m_page->showTab(MetricsPage::ThresholdsTab);
-        QTRY_VERIFY_WITH_TIMEOUT(m_page->thresholdsPanel()->table()->select(u"duplicate_ratio"_s), kWait);
-        m_page->thresholdsPanel()->changeButton()->click();
+        const metrics::AlarmsPage* alarms = showAlarms();
+        QTRY_VERIFY_WITH_TIMEOUT(alarms->thresholdsPanel()->table()->select(u"duplicate_ratio"_s), kWait);
+        alarms->thresholdsPanel()->changeButton()->click();
         auto* value = openDialog<metrics::ThresholdDialog>();
         QVERIFY(value);
         for (const QString& text : {u"100"_s, u"2.5"_s, u"-1"_s, u"20"_s, u"35"_s}) {
@@ -469,13 +477,13 @@ private Q_SLOTS:
         request->reasonCodeField()->setCurrentIndex(1);
         request->reasonField()->setPlainText(u"The new app retries more often"_s);
         request->actButton()->click();
-        QTRY_COMPARE_WITH_TIMEOUT(m_page->thresholdsPanel()->changeButton()->text(), u"Show request"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(alarms->thresholdsPanel()->changeButton()->text(), u"Show request"_s, kWait);
         const std::string id = m_console->sql("select request_id from tekil.action_request");
         m_console->seed().approve("finance1", id);
         QCOMPARE(m_console->seed().executeActions(), "");
         m_console->seed().approve("finance2", id);
         QCOMPARE(m_console->seed().executeActions(), "executed");
-        m_page->showTab(MetricsPage::ChartsTab);
+        m_window->showPage(u"metrics"_s);
         QTRY_COMPARE_WITH_TIMEOUT(chart(u"duplicate_ratio"_s)->plot().state.threshold.value_or(0), 35'000, kWait);
     }
 
@@ -495,8 +503,8 @@ private Q_SLOTS:
         QVERIFY(notifications.front().at(1).toString().contains(u"Contact the provider"_s));
         m_window->alarmStrip()->acknowledgeFirst();
         QTRY_VERIFY_WITH_TIMEOUT(m_window->alarmStrip()->shown().isEmpty(), kWait);
-        m_page->showTab(MetricsPage::AlarmsTab);
-        const RecordModel* history = m_page->alarmsPanel()->table()->model();
+        const metrics::AlarmsPage* alarms = showAlarms();
+        const RecordModel* history = alarms->alarmsPanel()->table()->model();
         QTRY_COMPARE_WITH_TIMEOUT(history->rowCount(), 1, kWait);
         QVERIFY(history->sheetText(0, history->columnOf(u"response"_s)).startsWith(u"acknowledged by operations1"_s));
     }

@@ -32,8 +32,8 @@ class RolesTest : public ConsoleTest {
         QTest::addColumn<bool>("works");   // on the desk, and asks for what two decide
         QTest::addColumn<bool>("decides");
         QTest::newRow("support") << u"support1"_s << u"customers"_s << false << false;
-        QTest::newRow("operations") << u"operations1"_s << u"unknown"_s << true << false;
-        QTest::newRow("finance") << u"finance1"_s << u"approvals"_s << true << true;
+        QTest::newRow("operations") << u"operations1"_s << u"inbox"_s << true << false;
+        QTest::newRow("finance") << u"finance1"_s << u"inbox"_s << true << true;
         QTest::newRow("auditor") << u"auditor1"_s << u"audit"_s << false << false;
         QTest::newRow("admin") << u"admin1"_s << u"setup"_s << false << false;
     }

@@ -236,7 +236,8 @@ private Q_SLOTS:
         seed.approve("finance1", request);
         m_window = m_console->signInAt(u"audit"_s, u"auditor1"_s);
         list()->showFiltered(u"action:action.decide"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(cell(u"summary"_s), u"finance1 approved refund of 90.40 TRY, invoice 77"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(cell(u"summary"_s), u"finance1 approved a request: refund of 90.40 TRY, invoice 77"_s,
+                                  kWait);
         list()->open(list()->model()->recordId(0));
         auto* acts = list()->inspector()->findChild<ActionBar*>();
         QTRY_VERIFY_WITH_TIMEOUT(shows(list()->inspector(), u"finance1 approved"_s), kWait);

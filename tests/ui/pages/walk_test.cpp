@@ -8,7 +8,6 @@
 #include "tests/support/ui_contrast.h"
 #include "ui/pages/books/reconciliation/profiles/profile_dialog.h"
 #include "ui/pages/books/reconciliation/profiles/profiles_panel.h"
-#include "ui/pages/books/reconciliation/reconciliation_page.h"
 #include "ui/pages/inbox/approvals/request_detail.h"
 #include "ui/pages/inbox/approvals/request_list.h"
 #include "ui/records/actions/reason_dialog.h"
@@ -242,11 +241,6 @@ class WalkTest : public ConsoleTest {
             m_complaints << page->id() + u", old: "_s + one;
         setCurrent(page, true);
     }
-    reconciliation::ReconciliationPage* reconciliationPage()
-    {
-        m_window->showPage(u"reconciliation"_s);
-        return static_cast<reconciliation::ReconciliationPage*>(m_window->page(u"reconciliation"_s));
-    }
     void noComplaints()
     {
         for (const QString& one : std::as_const(m_complaints))
@@ -381,8 +375,8 @@ private Q_SLOTS:
                    + QString::fromStdString(m_console->sql(
                        "select min(case_id) from tekil.reconciliation_case where kind = 'unexpected_charge'")));
         lookAtDialog<reconciliation::MatchDialog>(work->detail()->actionRow()->button(u"force_match"_s), u"match"_s);
-        reconciliation::ReconciliationPage* page = reconciliationPage();
-        page->showTab(reconciliation::ReconciliationPage::Tab::Profiles);
+        const std::optional page = BookTabs{m_window};
+        page->window->showPage(u"profiles"_s);
         QTRY_VERIFY_WITH_TIMEOUT(page->profiles()->model()->rowCount() > 0, kWait);
         page->profiles()->table()->select(u"tekil-bank"_s);
         lookAtDialog<reconciliation::ProfileDialog>(page->profiles()->acts()->button(u"new"_s), u"profile"_s);

@@ -8,7 +8,6 @@
 #include "ui/pages/accounts/account_detail.h"
 #include "ui/pages/accounts/accounts_page.h"
 #include "ui/pages/all_pages.h"
-#include "ui/pages/books/reconciliation/reconciliation_page.h"
 #include "ui/pages/transactions/payments/payments_page.h"
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/shell/appearance.h"
@@ -88,8 +87,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("login");
         QTest::addColumn<QString>("page");
         QTest::newRow("support") << u"support1"_s << u"customers"_s;
-        QTest::newRow("operations") << u"operations1"_s << u"unknown"_s;
-        QTest::newRow("finance") << u"finance1"_s << u"approvals"_s;
+        QTest::newRow("operations") << u"operations1"_s << u"inbox"_s;
+        QTest::newRow("finance") << u"finance1"_s << u"inbox"_s;
         QTest::newRow("auditor") << u"auditor1"_s << u"audit"_s;
         QTest::newRow("admin") << u"admin1"_s << u"setup"_s;
     }

@@ -3,8 +3,8 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "ui/shell/appearance.h"
+#include "ui/toolkit/lists/detail_view.h"
 #include "ui/toolkit/lists/list_page.h"
-#include "ui/toolkit/lists/tabbed_page.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 
 using namespace tekil;
@@ -53,7 +53,7 @@ private Q_SLOTS:
         QTest::newRow("finance") << u"finance1"_s
                                  << u"Overview Inbox Unknown Approvals Transactions Accounts Books More"_s;
         QTest::newRow("auditor") << u"auditor1"_s << u"Overview Transactions Accounts Books Audit More"_s;
-        QTest::newRow("admin") << u"admin1"_s << u"Overview Approvals Metrics Setup Audit More"_s;
+        QTest::newRow("admin") << u"admin1"_s << u"Overview Approvals Accounts Metrics Setup Audit More"_s;
     }
     void eachRoleHasItsOwnRail()
     {
@@ -85,24 +85,38 @@ private Q_SLOTS:
         IconButton *back = m_window->topBar()->backButton(), *forward = m_window->topBar()->forwardButton();
         QVERIFY(back->isVisible() && !back->isEnabled() && !forward->isEnabled());
         m_window->rail()->button(u"reconciliation"_s)->click();
-        const auto* books = qobject_cast<TabbedPage*>(m_window->page());
-        const int first = books->tabs()->currentIndex();
-        clickTab(books->tabs(), first + 1);
+        DeskPage* books = m_window->page();
         clickTab(books->findChild<PageTitle*>()->tabs(), 1);
+        clickTab(m_window->page()->findChild<PageTitle*>()->tabs(), 3);
         QCOMPARE(m_window->page()->id(), u"days"_s);
         QCOMPARE(m_window->rail()->chosen(), u"reconciliation"_s);
-        QCOMPARE(m_window->page()->findChild<PageTitle*>()->tabs()->currentIndex(), 1);
+        QCOMPARE(m_window->page()->findChild<PageTitle*>()->tabs()->currentIndex(), 3);
+        back->click();
+        QCOMPARE(m_window->page()->id(), u"payouts"_s);
         back->click();
         QCOMPARE(m_window->page(), books);
         QCOMPARE(books->findChild<PageTitle*>()->tabs()->currentIndex(), 0);
-        QCOMPARE(books->tabs()->currentIndex(), first + 1);
         back->click();
-        QCOMPARE(books->tabs()->currentIndex(), first);
-        back->click();
-        QCOMPARE(m_window->page()->id(), u"approvals"_s);
+        QCOMPARE(m_window->page()->id(), u"inbox"_s);
         QVERIFY(!back->isEnabled());
         forward->click();
         QCOMPARE(m_window->page(), books);
+    }
+
+    // A record's own panel may have tabs, and so may a page whose rail entry has none.
+    void theRailAndOneRowOfTabsLeadToAtMost25Views()
+    {
+        m_window = m_console->signIn(u"admin1"_s);
+        qsizetype views = 0;
+        for (const RailEntry& entry : railEntries(m_window->pages(), u"admin"_s))
+            for (const DeskPage* page : entry.pages) {
+                views += page->hasTab() ? 1 : 0;
+                QList<QTabBar*> rows = page->findChildren<QTabBar*>();
+                for (const DetailView* panel : page->findChildren<DetailView*>())
+                    rows.removeIf([panel](const QTabBar* row) { return panel->isAncestorOf(row); });
+                QVERIFY2(rows.size() <= 1, qPrintable(page->id()));
+            }
+        QVERIFY2(views <= 25, qPrintable(QString::number(views)));
     }
 
     void theSidePanelOpensOnlyForASelection()
@@ -140,17 +154,15 @@ private Q_SLOTS:
         NewsBand* band = m_window->newsBand();
         for (int i = 0; i < 6; ++i)
             band->add(u"approvals"_s, {QString::number(i), MessageBand::Kind::Quiet, u"Done"_s, {}});
-        band->add(u"approvals"_s, {u"7"_s, MessageBand::Kind::Warning, u"Sent back"_s, {}, [] {
-                                       return QStringList{u"Geri gönderildi"_s, {}};
-                                   }});
+        band->add(u"approvals"_s, {u"7"_s, MessageBand::Kind::Warning, u"Sent back"_s, {}});
         QCOMPARE(band->sentence(), u"Sent back"_s);
         runOut(band->expiry());
         QCOMPARE(band->dismissButton()->text(), u"Dismiss"_s);
         setLanguage(Language::Turkish);
-        QTRY_COMPARE(band->sentence(), u"Geri gönderildi"_s);
+        QCOMPARE(m_window->newsBand()->sentence(), u"Sent back"_s); // a rebuilt window loses no news
     }
 
-    void aResultOutlivesNeitherItsTimeNorItsLanguage()
+    void onlyASuccessGoesByItself()
     {
         m_window = m_console->signInAt(u"payments"_s, u"operations1"_s);
         MessageBand* band = qobject_cast<ListPage*>(m_window->page())->resultBand();
@@ -159,8 +171,6 @@ private Q_SLOTS:
         QVERIFY(!band->isVisible());
         band->showResult(MessageBand::Kind::Failed, u"Nothing was changed."_s);
         QVERIFY(band->isVisible() && !band->expiry()->isActive());
-        setLanguage(Language::Turkish);
-        QTRY_VERIFY(!band->isVisible());
     }
 };
 

@@ -288,11 +288,9 @@ private Q_SLOTS:
                 m_window->page()->open(u"101"_s);
             collectIdentifiers(pageId, identifiers);
         }
-        m_window->showPage(u"reconciliation"_s);
-        using Tab = reconciliation::ReconciliationPage::Tab;
-        for (const Tab tab : {Tab::Payouts, Tab::Clearing, Tab::Files}) {
-            static_cast<reconciliation::ReconciliationPage*>(m_window->page())->showTab(tab);
-            collectIdentifiers(u"reconciliation %1"_s.arg(static_cast<int>(tab)), identifiers);
+        for (const QString& pageId : {u"payouts"_s, u"clearing"_s, u"reconciliation"_s}) {
+            m_window->showPage(pageId);
+            collectIdentifiers(pageId, identifiers);
         }
         identifiers.remove({});
         QVERIFY(identifiers.size() > 100);

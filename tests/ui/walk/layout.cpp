@@ -6,7 +6,6 @@
 #include "ui/pages/accounts/account_detail.h"
 #include "ui/shell/appearance.h"
 #include "ui/toolkit/lists/list_page.h"
-#include "ui/toolkit/lists/tabbed_page.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 
 #include <QCoreApplication>
@@ -22,8 +21,7 @@ constexpr int kLeastRows = 10, kWideRow = 32, kLayoutPasses = 5;
 
 ui::RecordTable* mainList(ui::DeskPage* page)
 {
-    const auto* tabbed = qobject_cast<ui::TabbedPage*>(page);
-    const auto* list = qobject_cast<ui::ListPage*>(tabbed ? tabbed->current() : page);
+    const auto* list = qobject_cast<ui::ListPage*>(page);
     return list && list->table()->isVisible() ? list->table() : nullptr;
 }
 

@@ -3,12 +3,14 @@
 
 #include "core/base/clock.h"
 #include "sql_console.h"
+#include "ui/pages/accounts/account_menu.h"
 #include "ui/pages/accounts/account_words.h"
 #include "ui/pages/accounts/balance_block.h"
 #include "ui/pages/accounts/balance_chart.h"
-#include "ui/pages/accounts/entry_source.h"
+#include "ui/pages/accounts/entry_list.h"
 #include "ui/pages/accounts/reservation_model.h"
 #include "ui/records/transfers/record_link.h"
+#include "ui/toolkit/db/list_source.h"
 #include "ui/toolkit/db/problem.h"
 #include "ui/toolkit/exports/export_dialog.h"
 #include "ui/toolkit/widgets/inputs/controls.h"
@@ -44,18 +46,20 @@ std::optional<Amount> amountAt(const RecordModel& model, int row, int column)
 } // namespace
 
 AccountDetail::AccountDetail(Session* session, QWidget* parent)
-    : RecordPane(parent), m_session(session), m_source(new EntrySource(session, this)), m_tablePlace(new QWidget),
-      m_holdsPlace(new QWidget), m_legsPanel(nullptr), m_id(new Label({}, Face::Title, QFont::Bold)),
-      m_headline(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
-      m_marks(new Label({}, Face::Second, QFont::DemiBold)), m_holdsTitle(new Label({}, Face::Body, QFont::Bold)),
+    : RecordPane(parent), m_session(session), m_source(new ListSource(session, entryList(), this)),
+      m_tablePlace(new QWidget), m_holdsPlace(new QWidget), m_legsPanel(nullptr),
+      m_id(new Label({}, Face::Title, QFont::Bold)), m_headline(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
+      m_marks(new Label({}, Face::Second, QFont::DemiBold)),
+      m_holdsTitle(new Label(tr("Active reservations"), Face::Body, QFont::Bold)),
       m_holdsScope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_ledgerTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_ledgerTitle(new Label(tr("Ledger"), Face::Body, QFont::Bold)),
       m_ledgerScope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_failure(new MessageBand(MessageBand::Kind::Failed)), m_balance(new BalanceBlock),
+      m_failure(new MessageBand(MessageBand::Kind::Failed)), m_result(new MessageBand(MessageBand::Kind::Quiet)),
+      m_changes(new AccountMenu(session, m_result)), m_balance(new BalanceBlock),
       m_period(new charts::RangeBox(session)), m_chart(new BalanceChart(session, m_period)), m_check(new CheckLine),
       m_asOf(new Field(Field::Kind::Filter, {})), m_legs(new EntriesBlock), m_toPayment(new Button({})),
-      m_toOther(new Button({})), m_export(new Button({})), m_statement(new Button({})),
-      m_back(new IconButton(Icon::ChevronLeft, {}))
+      m_toOther(new Button({})), m_export(new Button(tr("Export"))), m_statement(new Button(tr("Statement"))),
+      m_back(new IconButton(Icon::ChevronLeft, tr("All accounts")))
 {
     m_period->setSeconds(30 * 86'400);
     build();
@@ -71,7 +75,12 @@ AccountDetail::AccountDetail(Session* session, QWidget* parent)
     connect(m_toPayment, &Button::clicked, this, [this] { Q_EMIT recordWanted(u"record"_s, m_payment); });
     connect(m_toOther, &Button::clicked, this,
             [this] { Q_EMIT recordWanted(u"accounts"_s, QString::number(m_other)); });
-    retranslate();
+    setAccessibleName(tr("Account"));
+    m_holds->mainView()->setAccessibleName(tr("Reservations"));
+    m_table->mainView()->setAccessibleName(tr("Ledger"));
+    m_asOf->setPlaceholderText(tr("as of 2026-03-04 14:00"));
+    m_asOf->setAccessibleName(tr("As of"));
+    m_asOf->setToolTip(tr("A date, with an optional time: 2026-03-04 14:00, today, yesterday"));
     showNothing(tr("No account selected."), tr("Select one in the list, or search with Ctrl+K."));
 }
 
@@ -89,7 +98,7 @@ QLayout* AccountDetail::buildHead()
     m_headline->setElided(true);
     m_asOf->setFixedWidth(px(250));
     m_export->setLineIcon(Icon::Export);
-    for (QWidget* part : QWidgetList{m_back, m_id, m_headline, m_marks, m_period, m_statement})
+    for (QWidget* part : QWidgetList{m_back, m_id, m_headline, m_marks, m_period, m_statement, m_changes})
         head->addWidget(part, part == m_headline ? 1 : 0);
     return head;
 }
@@ -108,8 +117,10 @@ void AccountDetail::build()
         return line;
     };
     column->addLayout(buildHead());
-    column->addWidget(m_failure);
-    m_failure->hide();
+    for (MessageBand* band : {m_failure, m_result}) {
+        column->addWidget(band);
+        band->hide();
+    }
     auto* money = new QHBoxLayout;
     money->addWidget(m_balance);
     money->addWidget(m_chart, 1);
@@ -150,10 +161,9 @@ QWidget* AccountDetail::buildLegs()
     return panel;
 }
 
-// Made anew after a change of language, since the columns' words are the models'.
 void AccountDetail::makeTables()
 {
-    m_model = new KeysetModel(entryColumns(), m_source, this);
+    m_model = new KeysetModel(m_source->list().columns, m_source, this);
     m_model->setNow(m_session->serverNowUs());
     m_table = new RecordTable(tr("Ledger"));
     m_table->setModel(m_model);
@@ -197,7 +207,7 @@ void AccountDetail::makeTables()
 void AccountDetail::exportEntries()
 {
     std::optional<TableExport> list = listExport(u"account_entries"_s, m_ledgerTitle->text(), *m_source,
-                                                 m_model->query(), entryColumns());
+                                                 m_model->query());
     if (!list || !m_asOf->error().isEmpty())
         return m_asOf->setFocus();
     list->filter = (u"account:%1 "_s.arg(m_wanted) + m_asOf->text()).trimmed();
@@ -211,6 +221,8 @@ void AccountDetail::open(std::int64_t accountId)
         return;
     m_wanted = accountId;
     m_record.reset();
+    m_result->hide();
+    m_changes->setAccount({});
     hideLegs();
     showNothing(tr("Loading account %1").arg(accountId), {});
     const LedgerScope scope{m_wanted, m_untilUs};
@@ -242,7 +254,7 @@ void AccountDetail::ask()
     m_session->cancel(m_request);
     m_askedAt = bootTime();
     m_asking = true;
-    m_request = m_session->ask(Lane::Inspector, recordQueries(m_wanted), this,
+    m_request = m_session->ask(Lane::Inspector, recordQueries(m_wanted) << AccountMenu::query(m_wanted), this,
                                [this, wanted = m_wanted](const Answer& got) { answer(wanted, got); });
 }
 
@@ -268,6 +280,7 @@ void AccountDetail::answer(std::int64_t accountId, const Answer& got)
         return showNothing(tr("Account %1 not found.").arg(accountId), tr("Press Esc for the list of accounts."));
     }
     m_record = std::move(read);
+    m_changes->setAccount(got.rows.back());
     showRecord();
 }
 
@@ -414,39 +427,6 @@ QString AccountDetail::statusPart() const
     if (m_record->check.minor.isEmpty())
         return tr("Entries: %1 or more").arg(shown);
     return tr("Entries: %1 of %2").arg(shown, formatter().count(m_record->check.entries));
-}
-
-void AccountDetail::retranslate()
-{
-    setAccessibleName(tr("Account"));
-    m_back->setIcon(Icon::ChevronLeft, tr("All accounts"));
-    m_statement->setText(tr("Statement"));
-    m_holdsTitle->setText(tr("Active reservations"));
-    m_ledgerTitle->setText(tr("Ledger"));
-    m_holds->mainView()->setAccessibleName(tr("Reservations"));
-    m_table->mainView()->setAccessibleName(tr("Ledger"));
-    m_asOf->setPlaceholderText(tr("as of 2026-03-04 14:00"));
-    m_asOf->setAccessibleName(tr("As of"));
-    m_asOf->setToolTip(tr("A date, with an optional time: 2026-03-04 14:00, today, yesterday"));
-    m_export->setText(tr("Export"));
-    m_toPayment->setText(transfers::openLinkText(m_payment));
-}
-
-void AccountDetail::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    m_model->relabel(entryColumns());
-    m_held->relabel();
-    retranslate();
-    if (m_wanted == 0)
-        return showNothing(tr("No account selected."), tr("Select one in the list, or search with Ctrl+K."));
-    m_model->refresh(); // rows say some things in words; the old ones stay until the new are there
-    if (m_record)
-        showRecord();
-    if (m_session->state().reads())
-        readLegs(std::exchange(m_entry, {}));
 }
 
 } // namespace tekil::ui::ledger

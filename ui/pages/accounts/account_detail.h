@@ -14,14 +14,15 @@ namespace tekil::ui {
 class EntriesBlock;
 class Field;
 class KeysetModel;
+class ListSource;
 class RecordTable;
 } // namespace tekil::ui
 
 namespace tekil::ui::ledger {
 
+class AccountMenu;
 class BalanceBlock;
 class BalanceChart;
-class EntrySource;
 class ReservationModel;
 
 class AccountDetail : public RecordPane {
@@ -55,9 +56,6 @@ public:
     Button* otherButton() const { return m_toOther; }
     EntriesBlock* legs() const { return m_legs; }
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void build();
     QLayout* buildHead();
@@ -75,16 +73,16 @@ private:
     void readLegs(const QString& entryId);
     void showLegs(const Rows& rows);
     void hideLegs();
-    void retranslate();
 
     Session* m_session;
-    EntrySource* m_source;
+    ListSource* m_source;
     KeysetModel* m_model = nullptr;
     ReservationModel* m_held = nullptr;
     RecordTable *m_table = nullptr, *m_holds = nullptr;
     QWidget *m_tablePlace, *m_holdsPlace, *m_legsPanel;
     Label *m_id, *m_headline, *m_marks, *m_holdsTitle, *m_holdsScope, *m_ledgerTitle, *m_ledgerScope;
-    MessageBand* m_failure;
+    MessageBand *m_failure, *m_result;
+    AccountMenu* m_changes;
     BalanceBlock* m_balance;
     charts::RangeBox* m_period;
     BalanceChart* m_chart;

@@ -191,24 +191,6 @@ QString checkNote(const AccountRecord& record)
         .arg(entriesText(record.check.entries), formatter().shortTime(record.check.checkedUs));
 }
 
-QString sentenceOf(const AccountFilterProblem& problem)
-{
-    using Kind = AccountFilterProblem::Kind;
-    switch (problem.kind) {
-    case Kind::NotAField:
-        return Words::tr("“%1” is not a field. Use account, owner, kind, currency or state.").arg(problem.word);
-    case Kind::ValueMissing: return Words::tr("“%1:” needs a value.").arg(problem.word);
-    case Kind::NotANumber: return Words::tr("“%1” is not an account number. Use 101 or 101..199.").arg(problem.word);
-    case Kind::NotAKind:
-        return Words::tr("“%1” is not an account kind. Use customer, merchant or system.").arg(problem.word);
-    case Kind::NotACurrency: return Words::tr("“%1” is not a currency.").arg(problem.word);
-    case Kind::NotAState: return Words::tr("“%1” is not a status. Use open or closed.").arg(problem.word);
-    case Kind::QuoteOpen: return Words::tr("A quotation mark is not closed.");
-    case Kind::Twice: return Words::tr("“%1” repeats an earlier filter term.").arg(problem.word);
-    }
-    return {};
-}
-
 QString sentenceOf(AsOfProblem problem)
 {
     switch (problem) {

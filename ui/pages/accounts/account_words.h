@@ -1,7 +1,6 @@
 // Codes become sentences here and nowhere else, in the reader's language.
 #pragma once
 
-#include "ui/pages/accounts/account_filter.h"
 #include "ui/pages/accounts/account_record.h"
 #include "ui/pages/accounts/as_of.h"
 #include "ui/toolkit/widgets/tables/record_model.h"
@@ -31,7 +30,6 @@ CheckState checkStateOf(const AccountRecord& record);
 QString checkSentence(const AccountRecord& record);
 QString checkNote(const AccountRecord& record); // "248 entries checked 14:21:40"
 
-QString sentenceOf(const AccountFilterProblem& problem);
 QString sentenceOf(AsOfProblem problem);
 
 } // namespace tekil::ui::ledger

@@ -2,8 +2,11 @@
 
 #include "core/base/clock.h"
 #include "sql_console.h"
+#include "ui/pages/accounts/account_list.h"
 #include "ui/pages/accounts/account_words.h"
+#include "ui/records/setup/setup_forms.h"
 #include "ui/toolkit/db/problem.h"
+#include "ui/toolkit/exports/export_dialog.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 #include "ui/toolkit/widgets/text/format.h"
 
@@ -17,75 +20,16 @@ namespace {
 
 constexpr std::chrono::seconds kBooksLeast{2};
 
-FindHit hitOf(const Row& row)
-{
-    FindHit hit;
-    hit.id = QString::number(row.int64(0));
-    hit.icon = Icon::Accounts;
-    hit.amount = formatter().money(row.int64(8), static_cast<int>(row.int64(6)), row.text(5));
-    return hit;
-}
-
-QVector<Column> accountColumns()
-{
-    QVector<Column> columns{
-        {u"account"_s, AccountsPage::tr("No."), ColumnKind::Text, 96, false, true, false},
-        {u"owner"_s, AccountsPage::tr("Owner"), ColumnKind::Text, 400},
-        {u"reserved"_s, AccountsPage::tr("Reserved"), ColumnKind::Money, 160},
-        {u"available"_s, AccountsPage::tr("Available"), ColumnKind::Money, 160, false, false, false},
-        {u"currency"_s, {}, ColumnKind::Currency, 44, false, false, false},
-    };
-    columns[0].whole = true;
-    columns[2].dropOrder = 1;
-    return columns;
-}
-
-class AccountSource : public ListSource {
-public:
-    using ListSource::ListSource;
-
-private:
-    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override
-    {
-        const auto parsed = AccountFilter::parse(request.query.filter);
-        if (!std::holds_alternative<AccountFilter>(parsed))
-            return std::nullopt;
-        const AccountFilter& filter = std::get<AccountFilter>(parsed);
-        ListQuery list(sql::console::ledger::accounts);
-        filter.applyTo(list);
-        QVector<Query> queries{paged(list, request, {u":cursor"_s})};
-        if (filter.isEmpty() && request.place == PageRequest::Place::Head)
-            queries << statement(sql::console::ledger::estimate);
-        return queries;
-    }
-
-    RecordRow rowOf(const Row& row) const override
-    {
-        const auto exponent = static_cast<int>(row.int64(6));
-        const QString currency = row.text(5);
-        RecordRow record;
-        record.id = QString::number(row.int64(0));
-        record.cursor = record.id;
-        QString name = nameOf({row.int64(0), row.text(1), row.text(2), row.text(3), row.text(4)});
-        if (row.text(9) == u"closed"_s)
-            name = AccountsPage::tr("closed · %1", "an account's owner").arg(name);
-        record.cells = {record.id, name,
-                        row.int64(7) == 0 ? QVariant() : QVariant::fromValue(Amount{row.int64(7), exponent, currency}),
-                        QVariant::fromValue(Amount{row.int64(8), exponent, currency}), currency};
-        return record;
-    }
-};
-
 } // namespace
 
 AccountsPage::AccountsPage(Session* session)
     : ListPage(session, {.id = u"accounts"_s,
-                         .columns = accountColumns,
-                         .source = new AccountSource(session),
+                         .source = new ListSource(session, accountList()),
                          .detail = new AccountDetail(session),
                          .sortColumn = u"account"_s,
                          .order = Qt::AscendingOrder,
-                         .syntax = accountSyntax(),
+                         .actions = {{u"account.add"_s, setup::setupNoun(u"account"_s).actions.front().button},
+                                     {u"settings"_s, tr("Export with status and kind")}},
                          .listWidth = 448,
                          .followsPayments = true}),
       m_books(new overview::BooksLine)
@@ -165,6 +109,21 @@ void AccountsPage::focusFilter()
     ListPage::focusFilter();
 }
 
+void AccountsPage::updateActions()
+{
+    acts()->setObstacle(u"account.add"_s, setup::setupObstacle(*session()));
+}
+
+void AccountsPage::trigger(const QString& action)
+{
+    if (action == u"account.add")
+        return setup::openSetupForm(session(), setup::setupNoun(u"account"_s).actions.front(), {}, resultBand(),
+                                    [this] { refreshNow(); });
+    TableExport table{.title = word(), .query = statement(sql::console::setup::accounts, {{u":limit"_s, 1}})};
+    setup::useEntryColumns(table, u"account"_s);
+    exportCsv(this, *session(), table);
+}
+
 void AccountsPage::tick()
 {
     ListPage::tick();
@@ -203,7 +162,7 @@ void AccountsPage::showBooks()
 EmptyText AccountsPage::emptyText() const
 {
     if (filter().isEmpty())
-        return {EmptyText::Kind::NothingYet, tr("No accounts yet."), tr("Open one on the Setup page."), {}};
+        return {EmptyText::Kind::NothingYet, tr("No accounts yet."), tr("An admin or finance operator opens one."), {}};
     return {EmptyText::Kind::NothingMatches, tr("No account matches %1.").arg(filter()),
             tr("Press Esc to clear the filter."), tr("Clear filter")};
 }
@@ -242,23 +201,17 @@ void AccountsPage::find(const QString& text, std::function<void(const FindAnswer
             answer.problem = problemOf(*got.error).what;
             return then(answer);
         }
-        for (const Row& row : got.rows.front()) {
-            FindHit hit = hitOf(row);
-            hit.title = tr("Account %1").arg(hit.id);
-            hit.detail = kindWord(row.text(2)) + u" · "_s
-                         + nameOf({row.int64(0), row.text(1), row.text(2), row.text(3), row.text(4)});
-            hit.by = tr("account");
-            answer.hits << hit;
-        }
+        for (const Row& row : got.rows.front())
+            answer.hits << FindHit{.id = row.asText("account_id"),
+                                   .icon = Icon::Accounts,
+                                   .title = tr("Account %1").arg(row.int64("account_id")),
+                                   .amount = formatter().money(row.int64("available_minor"),
+                                                               static_cast<int>(row.int64("exponent")),
+                                                               row.text("currency")),
+                                   .detail = kindWord(row.text("kind")) + u" · "_s + ownerOf(row),
+                                   .by = tr("account")};
         then(answer);
     });
-}
-
-void AccountsPage::retranslate()
-{
-    filterField()->setPlaceholderText(tr("Number, owner, currency"));
-    filterField()->setToolTip(tr("account: owner: kind: currency: state:"));
-    showBooks();
 }
 
 } // namespace tekil::ui::ledger

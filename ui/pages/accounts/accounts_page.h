@@ -34,8 +34,9 @@ private:
     QString countText(std::int64_t count, bool isExact) const override;
     QString subtitle() const override { return tr("as of %1", "a time, or now").arg(tr("now")); }
     QString matchText() const override;
-    void retranslate() override;
     void refreshRows() override;
+    void updateActions() override;
+    void trigger(const QString& action) override;
     void showRecord(const QString& /*id*/) override {} // moving through the list opens nothing
     bool showsAccount() const { return !detail()->isHidden(); }
     void readBooks();

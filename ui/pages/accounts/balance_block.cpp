@@ -3,7 +3,6 @@
 #include "ui/records/overview/overview_words.h"
 #include "ui/toolkit/widgets/text/figures.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 #include "ui/toolkit/widgets/theme/money_colors.h"
 
 #include <QPainter>
@@ -15,7 +14,6 @@ using namespace Qt::Literals::StringLiterals;
 BalanceBlock::BalanceBlock(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
-    onLanguageChange(this, [this] { say(); });
 }
 
 QSize BalanceBlock::sizeHint() const

@@ -6,7 +6,6 @@
 #include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/db/problem.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 #include "ui/toolkit/widgets/text/moment.h"
 
 #include <QElapsedTimer>
@@ -43,7 +42,6 @@ BalanceChart::BalanceChart(Session* session, charts::RangeBox* period) : m_sessi
         m_period->setCustom(range);
         read();
     });
-    onLanguageChange(this, [this] { showPoints(); });
 }
 
 void BalanceChart::follow(const AccountRecord& account)

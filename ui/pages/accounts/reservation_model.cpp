@@ -49,14 +49,6 @@ void ReservationModel::setAccount(const AccountRecord& record)
             Q_EMIT dataChanged(index(row, 0), index(row, columnCount() - 1));
 }
 
-void ReservationModel::relabel()
-{
-    m_columns = reservationColumns();
-    Q_EMIT headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
-    if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole}); // new words only
-}
-
 QString ReservationModel::holderOf(const QString& reservationId) const
 {
     return m_holds.value(rowOf(reservationId)).recordId;

@@ -11,7 +11,6 @@ class ReservationModel : public RecordModel {
 public:
     explicit ReservationModel(QObject* parent = nullptr);
     void setAccount(const AccountRecord& record);
-    void relabel(); // after a change of language
     QString holderOf(const QString& reservationId) const;
 
     const QVector<Column>& columns() const override { return m_columns; }

@@ -2,11 +2,11 @@
 
 #include "core/base/json.h"
 #include "sql_console.h"
-#include "ui/pages/audit/audit_filter.h"
 #include "ui/pages/audit/audit_sentence.h"
-#include "ui/pages/audit/audit_source.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/transfers/record_link.h"
+#include "ui/toolkit/db/filter_syntax.h"
+#include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/texts/act_words.h"
 #include "ui/toolkit/widgets/text/format.h"
 
@@ -64,14 +64,18 @@ Label* wrappingLabel(QString text, QFont::Weight weight, Ink ink)
 
 AuditDetail::AuditDetail(Session* session) : RecordInspector(session), m_grid(new QGridLayout(new QWidget))
 {
-    arrange(stacked({m_grid->parentWidget()}),
-            {u"request"_s, u"payment"_s, u"person"_s, u"object"_s, u"raw"_s, u"copy"_s});
+    arrange(stacked({m_grid->parentWidget()}), {{u"request"_s, tr("Open request")},
+                                                {u"payment"_s, {}},
+                                                {u"person"_s, tr("Same person")},
+                                                {u"object"_s, tr("Same object")},
+                                                {u"raw"_s, {}},
+                                                {u"copy"_s, tr("Copy details")}});
     m_grid->setContentsMargins(0, 0, 0, 0);
     m_grid->setHorizontalSpacing(px(12));
     m_grid->setVerticalSpacing(px(6));
     for (int i = 0; i < 3; ++i)
         m_grid->setColumnStretch(i, 1);
-    AuditDetail::retranslate();
+    present();
 }
 
 void AuditDetail::act(const QString& action)
@@ -79,16 +83,17 @@ void AuditDetail::act(const QString& action)
     if (!m_entry)
         return;
     if (action == u"copy"_s) {
-        QGuiApplication::clipboard()->setText(m_entry->text(Facts));
+        QGuiApplication::clipboard()->setText(m_entry->text("facts"));
     } else if (action == u"raw"_s) {
         m_showsRaw = !m_showsRaw;
-        retranslate();
+        present();
     } else if (action == u"request"_s) {
         Q_EMIT recordWanted(u"approvals"_s, requestOf(*m_entry));
     } else if (action == u"payment"_s) {
         Q_EMIT recordWanted(u"record"_s, paymentOf(*m_entry));
     } else {
-        Q_EMIT listWanted(u"audit"_s, filterTerm(action, m_entry->text(action == u"person"_s ? Actor : Subject)));
+        Q_EMIT listWanted(u"audit"_s,
+                          quotedTerm(action + u':', m_entry->text(action == u"person"_s ? "actor" : "object")));
     }
 }
 
@@ -105,8 +110,8 @@ void AuditDetail::received(const Answer& answer)
         return showNotice(tr("This audit entry does not exist."), {});
     }
     const Row& entry = answer.rows.front().front();
-    const bool isShown = m_entry && m_entry->int64(EntryId) == entry.int64(EntryId)
-                         && m_entry->isNull(Number) == entry.isNull(Number);
+    const bool isShown = m_entry && m_entry->int64("entry_id") == entry.int64("entry_id")
+                         && m_entry->isNull("number") == entry.isNull("number");
     m_entry = entry;
     if (isShown)
         showBody();
@@ -138,40 +143,40 @@ void AuditDetail::showEntry(const Row& entry)
     constexpr int kMostLines = 200;
     clearLayout(m_grid);
     m_lines = 0;
-    const bool isSealed = !entry.isNull(Number);
+    const bool isSealed = !entry.isNull("number");
     head()->setHead({isSealed ? StateWord{Shape::Completed, tr("Sealed"), {}}
                               : StateWord{Shape::Processing, tr("Not sealed yet"), {}},
-                     isSealed ? tr("entry %1").arg(entry.int64(Number)) : QString(),
+                     isSealed ? tr("entry %1").arg(entry.int64("number")) : QString(),
                      auditSentence(entry),
-                     formatter().full(entry.int64(AtUs)),
+                     formatter().full(entry.int64("at_us")),
                      {}});
-    const QString kind = entry.text(ActorKind);
+    const QString kind = entry.text("actor_kind");
     acts()->setOffered(u"request"_s, !requestOf(entry).isEmpty());
     acts()->button(u"payment"_s)->setText(transfers::openLinkText(paymentOf(entry)));
     acts()->setOffered(u"payment"_s, !paymentOf(entry).isEmpty());
     if (m_showsRaw || kind != u"engine"_s)
-        addLine(tr("Person"), {entry.text(Actor)});
+        addLine(tr("Person"), {entry.text("actor")});
     addLine(tr("Source"), {kind == u"person"_s   ? tr("Operator")
                            : kind == u"engine"_s ? tr("Engine")
                                                  : tr("Command line")});
     Values facts;
-    if (const auto json = parseJson(entry.text(Facts).toStdString()))
+    if (const auto json = parseJson(entry.text("facts").toStdString()))
         flatten(*json, {}, facts);
     else
-        facts.insert({}, entry.text(Facts));
+        facts.insert({}, entry.text("facts"));
     if (facts.contains(u"reasonCode"_s))
         addLine(tr("Reason"), {actions::reasonWord(facts.value(u"reasonCode"_s))});
     if (const QString code = facts.value(u"code"_s); !code.isEmpty() && facts.value(u"outcome"_s) != u"done"_s)
         addLine(tr("Cause"), {refusalWords(code, {}).sentence});
     if (m_showsRaw) {
-        addLine(tr("Action"), {entry.text(Action)});
-        addLine(tr("Object"), {entry.text(Subject)});
-        addLine(tr("Action ID"), {entry.text(ActionId)});
+        addLine(tr("Action"), {entry.text("act")});
+        addLine(tr("Object"), {entry.text("object")});
+        addLine(tr("Action ID"), {entry.text("client_action_id")});
     } else { // the sentence and the lines above say these
         for (const char* name :
              {"outcome", "code", "requestId", "state", "decision", "kind", "object", "refundId", "reasonCode"})
             facts.remove(QLatin1StringView(name));
-        if (entry.text(Action).startsWith(u"action."))
+        if (entry.text("act").startsWith(u"action."))
             facts.remove(u"amountMinor"_s);
     }
     const Values before = takeSide(facts, u"before"_s);
@@ -191,13 +196,9 @@ void AuditDetail::showEntry(const Row& entry)
     showBody();
 }
 
-void AuditDetail::retranslate()
+void AuditDetail::present()
 {
-    acts()->button(u"request"_s)->setText(tr("Open request"));
     acts()->button(u"raw"_s)->setText(m_showsRaw ? tr("Hide raw fields") : tr("Show raw fields"));
-    acts()->button(u"person"_s)->setText(tr("Same person"));
-    acts()->button(u"object"_s)->setText(tr("Same object"));
-    acts()->button(u"copy"_s)->setText(tr("Copy details"));
     if (m_entry)
         showEntry(*m_entry);
     else

@@ -15,7 +15,7 @@ public:
 private:
     QVector<Query> queries() const override;
     void received(const Answer& answer) override;
-    void retranslate() override;
+    void present();
 
     void act(const QString& action) override;
     void showEntry(const Row& entry);

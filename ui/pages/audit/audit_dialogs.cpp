@@ -72,13 +72,14 @@ void startLedgerCheck(QWidget* owner, const Session& session)
         });
 }
 
-void startSignedExport(QWidget* owner, const Session& session, const AuditFilter& filter)
+void startSignedExport(QWidget* owner, const Session& session, const Filter& filter)
 {
     const auto start = [owner, &session, filter](const QString& path, qsizetype) {
         auto* dialog = new TaskDialog(
             owner, Text::tr("Signed export"),
             Text::tr("Contains every sealed entry of the filter's period. Other filters do not apply."));
-        const auto file = std::make_shared<SignedExport>(SignedExport{path, filter.fromUs, filter.untilUs});
+        const auto file = std::make_shared<SignedExport>(
+            SignedExport{path, filter.value(u":from"_s).toLongLong(), filter.value(u":until"_s).toLongLong()});
         const auto succeeded = [dialog, file] {
             const bool isSigned = !file->keyId.isEmpty();
             const QString note

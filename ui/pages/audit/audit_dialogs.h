@@ -1,7 +1,7 @@
 // The dialogs of the Audit page's three tasks.
 #pragma once
 
-#include "ui/pages/audit/audit_filter.h"
+#include "ui/toolkit/db/filter.h"
 #include "ui/toolkit/exports/task_dialog.h"
 
 class QLineEdit;
@@ -10,7 +10,7 @@ namespace tekil::ui::audit {
 
 void startLedgerCheck(QWidget* owner, const Session& session);
 // Only the filter's period applies, because a signed file cannot leave entries out.
-void startSignedExport(QWidget* owner, const Session& session, const AuditFilter& filter);
+void startSignedExport(QWidget* owner, const Session& session, const Filter& filter);
 
 class ChainCheckDialog : public TaskDialog {
     Q_OBJECT

@@ -2,7 +2,7 @@
 
 #include "ui/pages/audit/audit_detail.h"
 #include "ui/pages/audit/audit_dialogs.h"
-#include "ui/pages/audit/audit_source.h"
+#include "ui/pages/audit/audit_list.h"
 
 namespace tekil::ui::audit {
 
@@ -16,12 +16,12 @@ DeskPage* makeAuditPage(Session* session)
 
 AuditPage::AuditPage(Session* session)
     : ListPage(session, {.id = u"audit"_s,
-                         .columns = auditColumns,
-                         .source = new AuditSource(session),
+                         .source = new ListSource(session, auditList()),
                          .detail = new AuditDetail(session),
                          .sortColumn = u"time"_s,
-                         .syntax = auditSyntax(),
-                         .actions = {u"verify"_s, u"chain"_s, u"signed"_s},
+                         .actions = {{u"verify"_s, tr("Verify ledger")},
+                                     {u"chain"_s, tr("Check audit chain…")},
+                                     {u"signed"_s, tr("Signed export…")}},
                          .hiddenColumns = {u"action"_s, u"object"_s},
                          .adjustExport = adjustAuditExport})
 {
@@ -48,17 +48,9 @@ void AuditPage::trigger(const QString& action)
     else if (action == u"chain"_s)
         (new ChainCheckDialog(this, *session()))->show();
     else if (filterField()->error().isEmpty())
-        startSignedExport(this, *session(), AuditFilter::parse(filter(), session()->serverNowUs()));
+        startSignedExport(this, *session(), spec().source->parsed(filter()));
     else
         focusFilter();
-}
-
-void AuditPage::retranslate()
-{
-    filterField()->setPlaceholderText(u"person:finance1 object:request* action:action.* from:2026-03-01 to:today"_s);
-    acts()->button(u"verify"_s)->setText(tr("Verify ledger"));
-    acts()->button(u"chain"_s)->setText(tr("Check audit chain…"));
-    acts()->button(u"signed"_s)->setText(tr("Signed export…"));
 }
 
 } // namespace tekil::ui::audit

@@ -15,7 +15,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    void retranslate() override;
     void refreshRows() override;
     void trigger(const QString& action) override;
 };

@@ -1,6 +1,5 @@
 #include "ui/pages/audit/audit_sentence.h"
 
-#include "ui/pages/audit/audit_source.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/setup_text.h"
 #include "ui/toolkit/widgets/text/format.h"
@@ -18,7 +17,7 @@ struct Sentence {
     Q_DECLARE_TR_FUNCTIONS(AuditSentence)
 };
 
-QJsonObject jsonAt(const Row& entry, AuditField field)
+QJsonObject jsonAt(const Row& entry, const char* field)
 {
     return QJsonDocument::fromJson(entry.text(field).toUtf8()).object();
 }
@@ -27,17 +26,17 @@ QJsonObject jsonAt(const Row& entry, AuditField field)
 const char* patternOf(const QString& action)
 {
     static const QHash<QString, const char*> patterns{
-        {u"action.request"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 requested %2")},
-        {u"action.approve"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 approved %2")},
-        {u"action.reject"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 rejected %2")},
-        {u"action.send_back"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 sent back %2")},
-        {u"action.decide"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 decided on %2")},
-        {u"action.withdraw"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 withdrew %2")},
-        {u"action.executing"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 started %2")},
-        {u"action.executed"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 completed %2")},
-        {u"action.failed"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 could not complete %2")},
-        {u"action.stale"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 skipped the outdated request for %2")},
-        {u"action.unknown"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 got no outcome for %2")},
+        {u"action.request"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 made a request: %2")},
+        {u"action.approve"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 approved a request: %2")},
+        {u"action.reject"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 rejected a request: %2")},
+        {u"action.send_back"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 sent back a request: %2")},
+        {u"action.decide"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 decided on a request: %2")},
+        {u"action.withdraw"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 withdrew a request: %2")},
+        {u"action.executing"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 started to execute a request: %2")},
+        {u"action.executed"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 executed a request: %2")},
+        {u"action.failed"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 could not execute a request: %2")},
+        {u"action.stale"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 skipped an outdated request: %2")},
+        {u"action.unknown"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 got no outcome for a request: %2")},
         {u"account.credit"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 added funds to %2")},
         {u"account.move"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 transferred funds to %2")},
         {u"account.mode"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 changed the posting mode of %2")},
@@ -111,23 +110,23 @@ QString requestText(const QJsonObject& request, bool isAsRequested)
 
 QString objectText(const Row& entry)
 {
-    const QJsonObject about = jsonAt(entry, About);
-    if (about.contains(u"kind") && entry.text(Action).startsWith(u"action."))
-        return requestText(about, entry.text(Action) == u"action.request"_s);
+    const QJsonObject about = jsonAt(entry, "about");
+    if (about.contains(u"kind") && entry.text("act").startsWith(u"action."))
+        return requestText(about, entry.text("act") == u"action.request"_s);
     const QString object = about.contains(u"invoice") ? Sentence::tr("invoice %1").arg(about[u"invoice"].toString())
-                                                      : entry.text(Subject);
-    const QString kind = jsonAt(entry, Facts)[u"kind"].toString();
-    return entry.text(Action) == u"action.request"_s && !kind.isEmpty() ? actions::kindWord(kind) + u", "_s + object
-                                                                        : object;
+                                                      : entry.text("object");
+    const QString kind = jsonAt(entry, "facts")[u"kind"].toString();
+    return entry.text("act") == u"action.request"_s && !kind.isEmpty() ? actions::kindWord(kind) + u", "_s + object
+                                                                       : object;
 }
 
 } // namespace
 
 QString auditSentence(const Row& entry)
 {
-    const QJsonObject facts = jsonAt(entry, Facts);
-    const QString action = entry.text(Action), object = objectText(entry);
-    const QString person = entry.text(ActorKind) == u"engine"_s ? Sentence::tr("An engine") : entry.text(Actor);
+    const QJsonObject facts = jsonAt(entry, "facts");
+    const QString action = entry.text("act"), object = objectText(entry);
+    const QString person = entry.text("actor_kind") == u"engine"_s ? Sentence::tr("An engine") : entry.text("actor");
     const char* pattern = action == u"action.decide"_s ? patternOf(u"action."_s + facts[u"decision"].toString())
                                                        : nullptr;
     if (!pattern)
@@ -146,12 +145,12 @@ QString auditSentence(const Row& entry)
 
 QString requestOf(const Row& entry)
 {
-    return jsonAt(entry, About)[u"requestId"].toString();
+    return jsonAt(entry, "about")[u"requestId"].toString();
 }
 
 QString paymentOf(const Row& entry)
 {
-    return jsonAt(entry, About)[u"payment"].toString();
+    return jsonAt(entry, "about")[u"payment"].toString();
 }
 
 } // namespace tekil::ui::audit

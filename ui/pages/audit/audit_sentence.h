@@ -1,4 +1,4 @@
-// An audit entry as one sentence: "finance1 approved refund of 90.40 TRY, invoice 4319601".
+// An audit entry as one sentence: "finance1 approved a request: refund of 90.40 TRY, invoice 4319601".
 #pragma once
 
 #include "ui/toolkit/db/session.h"

@@ -33,10 +33,10 @@ enum CustomerField : std::uint8_t {
 CustomerSummary::CustomerSummary(Session* session)
     : RecordInspector(session), m_name(new Label({}, Face::Block, QFont::Bold)),
       m_merchant(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_question(new Label({}, Face::Body, QFont::Bold)),
+      m_question(new Label(CustomerSummary::tr("Was the customer charged twice?"), Face::Body, QFont::Bold)),
       m_scope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_walletsTitle(new Label({}, Face::Body, QFont::Bold)), m_answer(new MessageBand(MessageBand::Kind::Quiet)),
-      m_evidence(new LinkList), m_wallets(new LinkList)
+      m_walletsTitle(new Label(CustomerSummary::tr("Accounts"), Face::Body, QFont::Bold)),
+      m_answer(new MessageBand(MessageBand::Kind::Quiet)), m_evidence(new LinkList), m_wallets(new LinkList)
 {
     auto* content = new QWidget;
     auto* column = new QVBoxLayout(content);
@@ -59,7 +59,7 @@ CustomerSummary::CustomerSummary(Session* session)
     body()->addWidget(scrolled(content), 1);
     for (const LinkList* lines : {m_evidence, m_wallets})
         connect(lines, &LinkList::recordWanted, this, &DetailView::recordWanted);
-    CustomerSummary::retranslate();
+    present();
 }
 
 // Another customer's answer must not stay on screen.
@@ -68,7 +68,7 @@ void CustomerSummary::open(const QString& anchor)
     if (anchor != recordId())
         m_customer.reset();
     RecordInspector::open(anchor);
-    retranslate();
+    present();
     read();
 }
 
@@ -82,7 +82,7 @@ void CustomerSummary::received(const Answer& got)
 {
     m_customer = got.rows.front();
     m_findings = got.rows.back();
-    retranslate();
+    present();
 }
 
 RelatedRecord CustomerSummary::walletLine(const Row& row)
@@ -104,7 +104,7 @@ RelatedRecord CustomerSummary::walletLine(const Row& row)
     return linkedText(parts.join(u" · "_s), u"account/"_s + number);
 }
 
-void CustomerSummary::retranslate()
+void CustomerSummary::present()
 {
     if (recordId().isEmpty())
         return showNotice(tr("Was the customer charged twice?"), tr("Find a customer to see the answer here."));
@@ -117,7 +117,6 @@ void CustomerSummary::retranslate()
     const Row& head = m_customer->front();
     m_name->setText(tr("Customer %1").arg(head.text(CustomerId)));
     m_merchant->setText(tr("Merchant: %1").arg(head.text(Merchant)));
-    m_question->setText(tr("Was the customer charged twice?"));
     const DoubleChargeAnswer answer = answerFrom(m_findings);
     m_answer->setKind(answer.kind);
     m_answer->setText(answer.sentence, answer.nextStep);
@@ -129,7 +128,6 @@ void CustomerSummary::retranslate()
     QVector<RelatedRecord> wallets;
     for (const Row& row : std::as_const(*m_customer))
         wallets << (row.isNull(Wallet) ? RelatedRecord{tr("This customer has no wallet."), {}} : walletLine(row));
-    m_walletsTitle->setText(tr("Accounts"));
     m_wallets->setLinks(wallets);
 }
 

@@ -22,7 +22,7 @@ public:
 private:
     QVector<Query> queries() const override;
     void received(const Answer& got) override;
-    void retranslate() override;
+    void present();
     static RelatedRecord walletLine(const Row& row);
 
     std::optional<Rows> m_customer; // nothing until it is read

@@ -1,7 +1,7 @@
 #include "ui/pages/customers/customers_page.h"
 
 #include "sql_console.h"
-#include "ui/pages/customers/timeline_source.h"
+#include "ui/pages/customers/timeline_list.h"
 #include "ui/shell/find_box.h"
 #include "ui/toolkit/db/problem.h"
 #include "ui/toolkit/widgets/text/format.h"
@@ -18,11 +18,10 @@ constexpr qint64 kRereadMs = 10'000;
 
 CustomersPage::CustomersPage(Session* session)
     : ListPage(session, {.id = u"customers"_s,
-                         .columns = timelineColumns,
-                         .source = new TimelineSource(session),
+                         .source = new ListSource(session, timelineList([this] { return summary()->recordId(); })),
                          .detail = new CustomerSummary(session),
                          .sortColumn = u"time"_s,
-                         .actions = {u"open"_s},
+                         .actions = {{u"open"_s, tr("Open record")}},
                          .listWidth = 720}),
       m_search(new FindBox(this))
 {
@@ -68,7 +67,6 @@ void CustomersPage::open(const QString& anchor)
     m_sinceRead.restart();
     if (!isOther)
         return model()->readAgain();
-    static_cast<TimelineSource*>(spec().source)->setAnchor(anchor);
     model()->startOver({{}, table()->sortColumn(), table()->sortOrder()});
 }
 
@@ -111,11 +109,6 @@ EmptyText CustomersPage::emptyText() const
 QString CustomersPage::countText(std::int64_t count, bool isExact) const
 {
     return (isExact ? tr("Rows: %1") : tr("Rows: %1 or more")).arg(formatter().count(count));
-}
-
-void CustomersPage::retranslate()
-{
-    acts()->button(u"open"_s)->setText(tr("Open record"));
 }
 
 void CustomersPage::updateActions()

@@ -32,7 +32,6 @@ public:
 private:
     EmptyText emptyText() const override;
     QString countText(std::int64_t count, bool isExact) const override;
-    void retranslate() override;
     void refreshRows() override { m_isOutdated = true; }
     void showRecord(const QString& /*id*/) override {}
     void updateActions() override;

@@ -14,41 +14,49 @@ namespace tekil::ui::inbox {
 
 using namespace Qt::Literals::StringLiterals;
 
+namespace {
+
+bool works(const Session& session)
+{
+    return whyNot(session.facts().role, u"operations"_s).isEmpty();
+}
+
+} // namespace
+
 InboxPage::InboxPage(Session* session)
     : WorkPage(session, {},
                {.id = u"inbox"_s,
-                .columns = problemColumns,
                 .source = new ProblemSource(session),
                 .detail = new InboxDetail(session),
                 .order = Qt::AscendingOrder,
-                .syntax = problemSyntax(),
-                .actions = {u"take"_s, u"note"_s, u"handOver"_s},
+                .actions = recovery::workActions(),
                 .selectsMany = true,
+                .reading = works(*session) ? ListSpec::Reading::FromSignIn : ListSpec::Reading::FromFirstShow,
                 .adjustExport = [this](TableExport& table) { source()->adjustExport(table, model()->query()); }}),
       m_tabs(new CountTabs), m_menu(new Button({}))
 {
     adoptSavedViews(session->facts().login);
     showAsProblemCards(*table());
     buildHeader();
-    for (const QString& id : spec().actions) {
-        m_rowActions[id] = new QAction(this);
+    for (const auto& [id, label] : spec().actions) {
+        m_rowActions[id] = new QAction(label, this);
         m_rowActions[id]->setData(id);
-        connect(m_rowActions[id], &QAction::triggered, this, [this, id] { trigger(id); });
+        connect(m_rowActions[id], &QAction::triggered, this, [this, id = id] { trigger(id); });
     }
     detail()->setRowActions({m_rowActions[u"take"_s], m_rowActions[u"handOver"_s]}, m_rowActions[u"note"_s]);
     connect(detail(), &InboxDetail::inquiryWanted, this, [this] { trigger(u"ask"_s); });
     connect(this, &DeskPage::inspectorWanted, this, &InboxPage::updateSoon);
     connectChanges();
     start();
-    readCounts();
 }
 
 void InboxPage::buildHeader()
 {
     m_tabs->standAsTitle();
-    for (int tab = 0; tab < 3; ++tab)
-        m_tabs->add({});
-    if (!whyNot(session()->facts().role, u"operations"_s).isEmpty())
+    for (const QString& name : {tr("For me"), tr("Waiting for others"), tr("All")})
+        m_tabs->add(name, 0);
+    m_tabs->setAccessibleName(tr("Whose work"));
+    if (!works(*session()))
         m_tabs->setCurrentIndex(static_cast<int>(Scope::All));
     connect(m_tabs, &QTabBar::currentChanged, this, [this] {
         table()->clearSelection();
@@ -60,6 +68,8 @@ void InboxPage::buildHeader()
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillMenu(menu); });
     m_menu->setMenu(menu);
     m_menu->setLineIcon(Icon::Filter);
+    m_menu->setAccessibleName(tr("Views, handover and export"));
+    m_menu->setToolTip(m_menu->accessibleName());
     for (QWidget* unused : QWidgetList{header().exportButton, header().columns})
         unused->hide();
     filterField()->setMinimumWidth(px(72));
@@ -98,16 +108,19 @@ void InboxPage::fillMenu(QMenu* menu)
     menu->addAction(tr("Export…"), this, &ListPage::exportList);
 }
 
-// A hidden inbox is counted when work, alarms or the Unknown count change, and not after every payment.
+// A hidden inbox is read when work, alarms or the Unknown count change, and not after every payment. Its badge costs
+// as much as its rows, so it reads those, and opens with them at once.
 void InboxPage::connectChanges()
 {
-    const auto onWork = [this] { isVisible() && !table()->isAiming() ? refreshRows() : readCounts(); };
-    QTimer::singleShot(0, this, [this] {
+    const auto onWork = [this] {
+        table()->isAiming() || (!isVisible() && !works(*session())) ? readCounts() : refreshRows();
+    };
+    QTimer::singleShot(0, this, [this, onWork] {
         if (const Pulse* pulse = window()->findChild<Pulse*>())
-            connect(pulse, &Pulse::changed, this, [this, pulse] {
+            connect(pulse, &Pulse::changed, this, [this, pulse, onWork] {
                 if (pulse->facts() && std::exchange(m_unknown, pulse->facts()->unknown) != pulse->facts()->unknown
                     && !isVisible())
-                    readCounts();
+                    onWork();
             });
     });
     connect(session(), &Session::alarmsChanged, this, onWork);
@@ -160,7 +173,7 @@ void InboxPage::refreshRows()
 void InboxPage::received(const Answer& answer)
 {
     const Rows& rows = answer.rows.front();
-    const bool hasCounts = !rows.isEmpty() && rows.front().text(0).contains(u'/');
+    const bool hasCounts = !rows.isEmpty() && rows.front().has("problem");
     if (hasCounts)
         takeCounts(rows, model()->query().filter);
     if (!hasCounts || !filter().isEmpty())
@@ -171,7 +184,7 @@ void InboxPage::received(const Answer& answer)
 // One reading at a time: cancelling the previous one would leave a large outage without any.
 void InboxPage::readCounts()
 {
-    if (!session()->state().reads() || (!isVisible() && !whyNot(session()->facts().role, u"operations"_s).isEmpty()))
+    if (!session()->state().reads() || (!isVisible() && !works(*session())))
         return;
     m_isCountDue = std::exchange(m_isCounting, true);
     if (m_isCountDue)
@@ -198,10 +211,11 @@ void InboxPage::takeCounts(const Rows& rows, const QString& filter)
     if (filter.isEmpty() && std::exchange(m_badge, counts.mine) != counts.mine)
         Q_EMIT badgeChanged();
     if (filter == this->filter() && std::exchange(m_counts, counts) != counts) {
-        retranslate();
+        for (int tab = 0; const int count : {counts.mine, counts.others, counts.mine + counts.others})
+            m_tabs->setCount(tab++, count);
         table()->setEmptyText(emptyText());
     }
-    if (source()->takeLabels(rows) && hasWords(this->filter()) && isVisible())
+    if (source()->takeLabels(rows) && !source()->parsed(this->filter()).words.isEmpty() && isVisible())
         refreshRows();
 }
 
@@ -355,21 +369,6 @@ void InboxPage::onEmptyAction()
         showScope(Scope::All);
     else
         clearFilter();
-}
-
-void InboxPage::retranslate()
-{
-    const std::array<std::pair<QString, int>, 3> tabs{{{tr("For me"), m_counts.mine},
-                                                       {tr("Waiting for others"), m_counts.others},
-                                                       {tr("All"), m_counts.mine + m_counts.others}}};
-    for (int tab = 0; const auto& [name, count] : tabs) {
-        m_tabs->setTabText(tab, name);
-        m_tabs->setCount(tab++, count);
-    }
-    m_tabs->setAccessibleName(tr("Whose work"));
-    filterField()->setPlaceholderText(tr("Filter"));
-    m_menu->setAccessibleName(tr("Views, handover and export"));
-    m_menu->setToolTip(m_menu->accessibleName());
 }
 
 } // namespace tekil::ui::inbox

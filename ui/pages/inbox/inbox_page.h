@@ -38,7 +38,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    void retranslate() override;
     void requery() override;
     void refreshRows() override;
     void showRecord(const QString& id) override;

@@ -1,8 +1,6 @@
 #include "ui/pages/metrics/metrics_page.h"
 
-#include "ui/pages/metrics/alarm_export.h"
 #include "ui/pages/metrics/chart_export.h"
-#include "ui/toolkit/exports/export_dialog.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 #include "ui/toolkit/widgets/text/format.h"
 #include "ui/toolkit/widgets/text/metric_text.h"
@@ -10,7 +8,6 @@
 #include <QFileDialog>
 #include <QMenu>
 #include <QSaveFile>
-#include <QStackedWidget>
 
 namespace tekil::ui::metrics {
 
@@ -19,29 +16,26 @@ using charts::Breakdown;
 using charts::TimeRange;
 
 MetricsPage::MetricsPage(Session* session, QWidget* parent)
-    : PolledPage(session, parent), m_tabs(new CountTabs), m_panels(new QStackedWidget), m_charts(new ChartsPanel),
-      m_alarms(new AlarmsPanel), m_thresholds(new ThresholdsPanel(session)), m_zoomOut(new Button({})),
-      m_save(new Button({})), m_savePng(new QAction(this)), m_saveCsv(new QAction(this)),
-      m_range(new charts::RangeBox(session)), m_breakdown(new QComboBox),
-      m_saveFailure(new MessageBand(MessageBand::Kind::Failed)), m_dismiss(m_saveFailure->addButton({}))
+    : PolledPage(session, parent), m_charts(new ChartsPanel), m_zoomOut(new Button(tr("Zoom out"))),
+      m_save(new Button(tr("Save"))), m_savePng(new QAction(tr("Save as PNG…"), this)),
+      m_saveCsv(new QAction(tr("Save as CSV…"), this)), m_range(new charts::RangeBox(session)),
+      m_breakdown(new QComboBox), m_saveFailure(new MessageBand(MessageBand::Kind::Failed)),
+      m_dismiss(m_saveFailure->addButton(tr("Close")))
 {
-    for (const Breakdown breakdown : {Breakdown::None, Breakdown::Merchant, Breakdown::Provider})
-        m_breakdown->addItem(QString(), charts::codeOf(breakdown));
+    for (const auto& [breakdown, name] : {std::pair(Breakdown::None, tr("Total")),
+                                          {Breakdown::Merchant, tr("By merchant")},
+                                          {Breakdown::Provider, tr("By provider")}})
+        m_breakdown->addItem(name, charts::codeOf(breakdown));
+    m_breakdown->setAccessibleName(tr("Breakdown"));
     m_breakdown->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_save->setLineIcon(Icon::Export);
-    m_exportAlarms->setLineIcon(Icon::Export);
     m_save->setMenu(new QMenu(this));
     m_save->menu()->addActions({m_savePng, m_saveCsv});
-    for (QWidget* control : QWidgetList{m_zoomOut, m_range, m_breakdown, m_save, m_exportAlarms})
+    for (QWidget* control : QWidgetList{m_zoomOut, m_range, m_breakdown, m_save})
         head()->addWidget(control);
-    for (QWidget* panel : QWidgetList{m_charts, m_alarms, m_thresholds}) {
-        m_tabs->add({});
-        m_panels->addWidget(panel);
-    }
     body()->addWidget(m_saveFailure);
     m_saveFailure->hide();
-    body()->addWidget(m_tabs);
-    body()->addWidget(m_panels, 1);
+    body()->addWidget(m_charts, 1);
     updateControls();
     connectControls();
     connectPanels();
@@ -49,11 +43,6 @@ MetricsPage::MetricsPage(Session* session, QWidget* parent)
 
 void MetricsPage::connectControls()
 {
-    connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
-        m_panels->setCurrentIndex(tab);
-        present();
-        refreshNow();
-    });
     connect(m_range, &charts::RangeBox::chosen, this, [this] {
         m_zooms.clear();
         viewChanged();
@@ -63,7 +52,6 @@ void MetricsPage::connectControls()
     connect(m_savePng, &QAction::triggered, this,
             [this] { save(u"png"_s, chartsPng(*m_charts->grid(), rangeText())); });
     connect(m_saveCsv, &QAction::triggered, this, [this] { save(u"csv"_s, chartsCsv(m_history)); });
-    connect(m_exportAlarms, &Button::clicked, this, [this] { exportCsv(this, *session(), alarmExport()); });
     connect(m_dismiss, &Button::clicked, m_saveFailure, &QWidget::hide);
 }
 
@@ -80,22 +68,10 @@ void MetricsPage::connectPanels()
         else
             Q_EMIT recordWanted(target.page, target.record);
     });
-    connect(m_alarms, &AlarmsPanel::chartsWanted, this, [this](const Alarm& alarm, TimeRange range) {
-        showFiltered(u"%1 %2 %3 %4 %5"_s.arg(alarm.subject, alarm.cause.section(u':', 0, 0))
-                         .arg(m_range->seconds())
-                         .arg(range.from)
-                         .arg(range.until));
-    });
-    connect(m_thresholds, &ThresholdsPanel::requestWanted, this,
-            [this](const QString& requestId) { Q_EMIT recordWanted(u"approvals"_s, requestId); });
 }
 
 PolledPage::Read MetricsPage::nextRead()
 {
-    if (m_tabs->currentIndex() == AlarmsTab)
-        return {{AlarmsPanel::query()}, [this](const QVector<Rows>& rows) { m_alarmRows = rows.front(); }};
-    if (m_tabs->currentIndex() == ThresholdsTab)
-        return {{ThresholdsPanel::query()}, [this](const QVector<Rows>& rows) { m_thresholdRows = rows.front(); }};
     const TimeRange range = m_zooms.isEmpty() ? m_range->range() : m_zooms.last();
     const auto breakdown = static_cast<Breakdown>(m_breakdown->currentIndex());
     return {m_reader.queries(range, breakdown),
@@ -114,35 +90,12 @@ void MetricsPage::refreshNow()
 void MetricsPage::present()
 {
     updateControls();
-    if (m_tabs->currentIndex() == AlarmsTab)
-        m_alarms->setRows(m_alarmRows, readAtUs());
-    else if (m_tabs->currentIndex() == ThresholdsTab)
-        m_thresholds->setRows(m_thresholdRows);
-    else
-        m_charts->setHistory(m_history);
+    m_charts->setHistory(m_history);
 }
 
 void MetricsPage::updateControls()
 {
-    const QStringList tabs{tr("Charts"), tr("Alarm history"), tr("Thresholds")};
-    for (int i = 0; i < tabs.size(); ++i)
-        m_tabs->setTabText(i, tabs.at(i));
-    const QStringList breakdowns{tr("Total"), tr("By merchant"), tr("By provider")};
-    for (int i = 0; i < breakdowns.size(); ++i)
-        m_breakdown->setItemText(i, breakdowns.at(i));
-    m_tabs->setAccessibleName(tr("Metrics"));
-    m_breakdown->setAccessibleName(tr("Breakdown"));
-    m_zoomOut->setText(tr("Zoom out"));
-    m_save->setText(tr("Save"));
-    m_savePng->setText(tr("Save as PNG…"));
-    m_saveCsv->setText(tr("Save as CSV…"));
-    m_dismiss->setText(tr("Close"));
-    const bool showsCharts = m_tabs->currentIndex() == ChartsTab;
-    for (QWidget* control : QWidgetList{m_range, m_breakdown, m_save})
-        control->setVisible(showsCharts);
-    m_exportAlarms->setText(tr("Export"));
-    m_exportAlarms->setVisible(m_tabs->currentIndex() == AlarmsTab);
-    m_zoomOut->setVisible(showsCharts && !m_zooms.isEmpty());
+    m_zoomOut->setHidden(m_zooms.isEmpty());
     m_save->setEnabled(m_history.range.seconds() > 0);
 }
 
@@ -163,18 +116,14 @@ QString MetricsPage::rangeText() const
 
 QString MetricsPage::subtitle() const
 {
-    if (m_tabs->currentIndex() != ChartsTab)
-        return tr("all engines");
     return m_zooms.isEmpty() ? tr("all engines · drag to zoom · click a legend entry to isolate it") : rangeText();
 }
 
 QStringList MetricsPage::statusParts() const
 {
     QStringList parts;
-    if (m_tabs->currentIndex() == ChartsTab && !m_history.total.isEmpty())
+    if (!m_history.total.isEmpty())
         parts << tr("%1 per point").arg(valueText(m_charts->selectedChart()->plot().step * 1'000, Unit::Seconds));
-    if (m_tabs->currentIndex() == AlarmsTab && m_alarmRows && m_alarmRows->size() == AlarmsPanel::kMostRows)
-        parts << tr("Latest %1 alarms").arg(AlarmsPanel::kMostRows);
     if (!m_savedFile.isEmpty())
         parts << tr("Saved %1").arg(m_savedFile);
     return parts;
@@ -182,9 +131,7 @@ QStringList MetricsPage::statusParts() const
 
 void MetricsPage::focusContent()
 {
-    const QWidgetList contents{m_charts->selectedChart(), m_alarms->table()->mainView(),
-                               m_thresholds->table()->mainView()};
-    contents.at(m_tabs->currentIndex())->setFocus();
+    m_charts->selectedChart()->setFocus();
 }
 
 void MetricsPage::showFiltered(const QString& filter)
@@ -195,7 +142,6 @@ void MetricsPage::showFiltered(const QString& filter)
     m_zooms.clear();
     if (const TimeRange zoom{parts.value(3).toLongLong(), parts.value(4).toLongLong()}; zoom.seconds() > 0)
         m_zooms << zoom;
-    showTab(ChartsTab);
     m_charts->select(parts.front());
     m_charts->expand(parts.last() == u"expanded" ? parts.front() : QString());
     focusContent();
@@ -204,13 +150,12 @@ void MetricsPage::showFiltered(const QString& filter)
 
 void MetricsPage::goTo(const PagePlace& place)
 {
-    m_tabs->setCurrentIndex(place.filter.toInt());
     m_charts->expand(place.record);
 }
 
 bool MetricsPage::clearFilter()
 {
-    if ((m_zooms.isEmpty() && m_charts->expanded().isEmpty()) || m_tabs->currentIndex() != ChartsTab)
+    if (m_zooms.isEmpty() && m_charts->expanded().isEmpty())
         return false;
     m_zooms.isEmpty() ? m_charts->expand({}) : m_zooms.removeLast();
     focusContent();

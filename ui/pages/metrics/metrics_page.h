@@ -1,27 +1,20 @@
-// The Metrics page: charts, alarm history and thresholds.
+// The charts of the metrics.
 #pragma once
 
-#include "ui/pages/metrics/alarms_panel.h"
 #include "ui/pages/metrics/charts_panel.h"
-#include "ui/pages/metrics/thresholds_panel.h"
 #include "ui/shell/polled_page.h"
 #include "ui/toolkit/charts/history_reader.h"
 #include "ui/toolkit/charts/range_box.h"
-#include "ui/toolkit/widgets/inputs/count_tabs.h"
-
-class QStackedWidget;
 
 namespace tekil::ui::metrics {
 
 class MetricsPage : public PolledPage {
     Q_OBJECT
 public:
-    enum Tab : int { ChartsTab, AlarmsTab, ThresholdsTab };
-
     explicit MetricsPage(Session* session, QWidget* parent = nullptr);
 
     QString id() const override { return QStringLiteral("metrics"); }
-    QString word() const override { return tr("Metrics"); }
+    QString word() const override { return tr("Charts"); }
     Icon icon() const override { return Icon::Metrics; }
     QStringList statusParts() const override;
     void focusContent() override;
@@ -30,14 +23,11 @@ public:
     // seconds.
     void showFiltered(const QString& filter) override;
     bool clearFilter() override; // zooms out one step, then shows all charts
-    PagePlace place() const override { return {QString::number(m_tabs->currentIndex()), m_charts->expanded()}; }
+    PagePlace place() const override { return {{}, m_charts->expanded()}; }
     void goTo(const PagePlace& place) override;
 
-    void showTab(Tab tab) { m_tabs->setCurrentIndex(tab); }
     const charts::MetricHistory& history() const { return m_history; }
     ChartsPanel* chartsPanel() const { return m_charts; }
-    AlarmsPanel* alarmsPanel() const { return m_alarms; }
-    ThresholdsPanel* thresholdsPanel() const { return m_thresholds; }
 
 protected:
     Read nextRead() override;
@@ -52,13 +42,8 @@ private:
     QString rangeText() const;
     void save(const QString& suffix, const QByteArray& content);
 
-    CountTabs* m_tabs;
-    QStackedWidget* m_panels;
     ChartsPanel* m_charts;
-    AlarmsPanel* m_alarms;
-    ThresholdsPanel* m_thresholds;
     Button *m_zoomOut, *m_save;
-    Button* m_exportAlarms = new Button({});
     QAction *m_savePng, *m_saveCsv;
     charts::RangeBox* m_range;
     QComboBox* m_breakdown;
@@ -67,7 +52,6 @@ private:
     QVector<charts::TimeRange> m_zooms;
     charts::HistoryReader m_reader;
     charts::MetricHistory m_history;
-    std::optional<Rows> m_alarmRows, m_thresholdRows;
     QString m_savedFile;
 };
 

@@ -2,7 +2,6 @@
 
 #include "ui/pages/overview/flow_source.h"
 #include "ui/records/payments/payment_inspector.h"
-#include "ui/records/payments/payment_syntax.h"
 
 namespace tekil::ui::overview {
 
@@ -18,22 +17,13 @@ QString flowIn(const QString& filter)
     return u"requests"_s;
 }
 
-QVector<PresetView> flowPresets()
-{
-    return {{FlowPage::tr("Duplicates stopped today"), u"flow:duplicates created:today"_s},
-            {FlowPage::tr("Changed requests today"), u"flow:mismatch created:today"_s},
-            {FlowPage::tr("All double charges"), u"flow:double_charge"_s}};
-}
-
 } // namespace
 
 FlowPage::FlowPage(Session* session)
     : ListPage(session, {.id = u"requests"_s,
-                         .columns = flowColumns,
                          .source = new FlowSource(session),
                          .detail = new payments::PaymentInspector(session),
-                         .sortColumn = u"created"_s,
-                         .syntax = payments::paymentSyntax<flowTerms>(flowPresets)})
+                         .sortColumn = u"created"_s})
 {
     start();
 }
@@ -82,11 +72,6 @@ QString FlowPage::countText(std::int64_t count, bool isExact) const
     if (!isExact || !requests())
         return ListPage::countText(count, isExact);
     return tr("Requests: %1 · Rows: %2").arg(formatter().count(*requests()), formatter().count(count));
-}
-
-void FlowPage::retranslate()
-{
-    filterField()->setPlaceholderText(tr("field:value, for example flow:replay created:today"));
 }
 
 } // namespace tekil::ui::overview

@@ -18,7 +18,6 @@ protected:
     QString subtitle() const override;
     void showRecord(const QString& id) override;
     void refreshRows() override;
-    void retranslate() override;
 
 private:
     std::optional<std::int64_t> requests() const; // of all rows, if that is known

@@ -2,35 +2,15 @@
 
 #include "sql_console.h"
 #include "ui/records/payments/payment_inspector.h"
-#include "ui/records/payments/payment_syntax.h"
 #include "ui/toolkit/widgets/diagrams/flow_diagram.h"
 
 namespace tekil::ui::overview {
 
 using namespace Qt::Literals::StringLiterals;
-using payments::FilterTerms;
-
 namespace {
 
-    // The columns of sql/console/overview/list.sql.
-enum ListField : int {
-    Item,
-    AtUs,
-    Path,
-    Requests,
-    Record,
-    Kind,
-    Status,
-    Minor,
-    Exponent,
-    Currency,
-    Reference,
-    Merchant,
-    Key
-};
-
 // The values of flow:, as tekil.flow_paths knows them.
-QVector<std::pair<QString, QString>> flowChoices()
+QVector<FilterChoice> flowChoices()
 {
     return {{u"requests"_s, FlowSource::tr("All requests")},
             {u"operations"_s, FlowSource::tr("New operations")},
@@ -47,38 +27,54 @@ QVector<std::pair<QString, QString>> flowChoices()
             {u"double_charge"_s, FlowSource::tr("Double charge")}};
 }
 
+QVector<PresetView> flowPresets()
+{
+    return {{FlowSource::tr("Duplicates stopped today"), u"flow:duplicates created:today"_s},
+            {FlowSource::tr("Changed requests today"), u"flow:mismatch created:today"_s},
+            {FlowSource::tr("All double charges"), u"flow:double_charge"_s}};
+}
+
+Cells flowCells(const Row& row)
+{
+    const QString item = row.text("item_id"), record = row.text("record_id");
+    // A repeated request has no operation if its first one was refused, or opened an account.
+    const bool hasOperation = !row.isNull("kind");
+    return {{"#id", item == record ? item : QString(record + u'/' + item)},
+            {"path", item == record ? FlowSource::tr("New key") : flowName(row.text("path"))},
+            {"state", hasOperation ? std::optional(statusWord(row.text("shown_status"))) : std::nullopt},
+            {"operation", hasOperation ? operationTitle(row.text("kind"), row.text("reference")) : QString()}};
+}
+
+ListDeclaration flowList()
+{
+    using enum ColumnKind;
+    const FilterField flow{u"flow"_s, FilterField::Type::Choice, FlowSource::tr("Show", "which rows"), flowChoices()};
+    return {.statement = ListQuery(sql::console::overview::list),
+            .columns = {Column{u"path"_s, FlowSource::tr("Result"), Text, 140}.pinned(),
+                        Column{u"requests"_s, FlowSource::tr("Requests", "API requests"), Number, 80}.required(),
+                        Column{u"created"_s, FlowSource::tr("Time"), Time, 130}.from("at_us").withSort(),
+                        Column{u"state"_s, FlowSource::tr("Status"), State, 150},
+                        Column{u"amount"_s, FlowSource::tr("Amount"), Money, 96}.from("amount_minor"), currencyColumn(),
+                        Column{u"operation"_s, FlowSource::tr("Operation"), Text, 200}.dropped(1),
+                        Column{u"key"_s, FlowSource::tr("Idempotency key"), Key, 150}.dropped(2),
+                        Column{u"merchant"_s, FlowSource::tr("Merchant"), Text, 96}.dropped(3)},
+            .id = "item_id",
+            .cursor = {{u":cursor_us"_s, "at_us"}, {u":cursor_id"_s, "item_id"}},
+            .cells = flowCells,
+            .filter = FilterSyntax{QVector{flow} + commonFields(u"created"), flowPresets(),
+                                   FlowSource::tr("field:value, for example flow:replay created:today")}};
+}
+
 } // namespace
 
 QString flowName(const QString& flow)
 {
     const auto choices = flowChoices();
-    const auto found = std::ranges::find(choices, flow, &std::pair<QString, QString>::first);
-    return found == choices.end() ? QString() : found->second;
+    const auto found = std::ranges::find(choices, flow, &FilterChoice::code);
+    return found == choices.end() ? QString() : found->label;
 }
 
-FilterTerms flowTerms()
-{
-    return {.fields = {u"flow"_s, u"created"_s},
-            .choices = {{FilterControl::Kind::Choice, u"flow"_s, FlowSource::tr("Show", "which rows"), flowChoices()}},
-            .takesWords = false};
-}
-
-QVector<Column> flowColumns()
-{
-    QVector<Column> columns{
-        {u"path"_s, FlowSource::tr("Result"), ColumnKind::Text, 140, true, false, false},
-        {u"requests"_s, FlowSource::tr("Requests", "API requests"), ColumnKind::Number, 80, false, false, false},
-        {u"created"_s, FlowSource::tr("Time"), ColumnKind::Time, 130, false, true},
-        {u"state"_s, FlowSource::tr("Status"), ColumnKind::State, 150},
-        {u"amount"_s, FlowSource::tr("Amount"), ColumnKind::Money, 96},
-        {u"currency"_s, {}, ColumnKind::Currency, 44},
-        {u"operation"_s, FlowSource::tr("Operation"), ColumnKind::Text, 200},
-        {u"key"_s, FlowSource::tr("Idempotency key"), ColumnKind::Key, 150},
-        {u"merchant"_s, FlowSource::tr("Merchant"), ColumnKind::Text, 96}};
-    for (int order = 1; order <= 3; ++order)
-        columns[columns.size() - 4 + order].dropOrder = order;
-    return columns;
-}
+FlowSource::FlowSource(Session* session) : ListSource(session, flowList()) {}
 
 std::optional<std::int64_t> FlowSource::requestsOf(const QString& filter) const
 {
@@ -87,40 +83,21 @@ std::optional<std::int64_t> FlowSource::requestsOf(const QString& filter) const
 
 std::optional<QVector<Query>> FlowSource::queriesFor(const PageRequest& request) const
 {
-    ListQuery list(sql::console::overview::list), total(sql::console::overview::total);
-    for (ListQuery* query : {&list, &total})
-        if (!applyFilter(*query, flowTerms(), request.query.filter, session()->serverNowUs()))
-            return std::nullopt;
-    QVector<Query> queries{paged(list, request, {u":cursor_us"_s, u":cursor_id"_s})};
-    return request.place == PageRequest::Place::Head ? queries << total.build() : queries;
+    std::optional<QVector<Query>> queries = ListSource::queriesFor(request);
+    if (queries && request.place == PageRequest::Place::Head) {
+        ListQuery total(sql::console::overview::total);
+        parsed(request.query.filter).applyTo(total);
+        *queries << total.build();
+    }
+    return queries;
 }
 
 std::optional<RecordTotal> FlowSource::totalOf(const PageRequest& request, const Page&, const Answer& answer) const
 {
     const Rows total = answer.rows.value(1);
     m_totalFilter = request.query.filter;
-    m_requests = total.isEmpty() ? std::nullopt : std::optional(total.front().int64(1));
-    return total.isEmpty() ? std::nullopt : std::optional(RecordTotal{total.front().int64(0), true});
-}
-
-RecordRow FlowSource::rowOf(const Row& row) const
-{
-    const auto text = [&row](int field) { return row.isNull(field) ? QVariant() : QVariant(row.text(field)); };
-    const bool isOperation = row.text(Item) == row.text(Record);
-    RecordRow record;
-    record.id = isOperation ? row.text(Item) : row.text(Record) + u'/' + row.text(Item);
-    record.cursor = QString::number(row.int64(AtUs)) + u' ' + row.text(Item);
-    record.cells = {isOperation ? FlowSource::tr("New key") : flowName(row.text(Path)), qint64(row.int64(Requests)),
-                    qint64(row.int64(AtUs))};
-    if (row.isNull(Kind)) // a repeated request whose first one was refused, or opened an account
-        record.cells << QVariant() << QVariant() << QVariant() << QVariant();
-    else
-        record.cells << QVariant::fromValue(statusWord(row.text(Status)))
-                     << QVariant::fromValue(
-                            Amount{row.int64(Minor), static_cast<int>(row.int64(Exponent)), row.text(Currency)})
-                     << row.text(Currency) << operationTitle(row.text(Kind), row.text(Reference));
-    record.cells << text(Key) << text(Merchant);
-    return record;
+    m_requests = total.isEmpty() ? std::nullopt : std::optional(total.front().int64("requests"));
+    return total.isEmpty() ? std::nullopt : std::optional(RecordTotal{total.front().int64("items"), true});
 }
 
 } // namespace tekil::ui::overview

@@ -1,27 +1,23 @@
 // The rows, columns and filter of the list behind the Overview's counts.
 #pragma once
 
-#include "ui/records/payments/payment_filter.h"
 #include "ui/toolkit/db/list_source.h"
 
 namespace tekil::ui::overview {
 
-payments::FilterTerms flowTerms();
 QString flowName(const QString& flow); // of a value of flow:
-QVector<Column> flowColumns();
 
 // A repeated request has the row id "OPERATION/ITEM", and an operation its own id.
 class FlowSource : public ListSource {
     Q_OBJECT
 public:
-    explicit FlowSource(Session* session) : ListSource(session) {}
+    explicit FlowSource(Session* session);
     std::optional<std::int64_t> requestsOf(const QString& filter) const; // of all its rows, if that is known
 
 private:
     std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override;
     std::optional<RecordTotal> totalOf(const PageRequest& request, const Page& page,
                                        const Answer& answer) const override;
-    RecordRow rowOf(const Row& row) const override;
 
     mutable QString m_totalFilter;
     mutable std::optional<std::int64_t> m_requests;

@@ -1,9 +1,9 @@
 #include "ui/pages/setup/party_summary.h"
 
 #include "sql_console.h"
-#include "ui/pages/setup/setup_source.h"
 #include "ui/records/operation/operation.h"
-#include "ui/toolkit/lists/filter_syntax.h"
+#include "ui/records/setup/setup_forms.h"
+#include "ui/toolkit/db/filter_syntax.h"
 #include "ui/toolkit/texts/setup_fields.h"
 #include "ui/toolkit/widgets/text/format.h"
 
@@ -134,7 +134,7 @@ std::optional<SetupEntry> PartySummary::webhook() const
     return SetupEntry::from(m_rows.at(Webhook).front());
 }
 
-void PartySummary::retranslate()
+void PartySummary::present()
 {
     const bool isExternal = isProvider() && m_party.settings[u"providerKind"_s] != u"internal"_s;
     m_webhook->setVisible(!isProvider());

@@ -1,8 +1,8 @@
 // How a merchant or a provider is doing: its health, its open work, and its webhook or its files and certification.
 #pragma once
 
-#include "ui/pages/setup/setup_nouns.h"
 #include "ui/records/operation/link_list.h"
+#include "ui/records/setup/setup_nouns.h"
 #include "ui/toolkit/widgets/inputs/controls.h"
 #include "ui/toolkit/widgets/panels/facts_list.h"
 
@@ -34,7 +34,7 @@ public:
     static QVector<Query> queries(const QString& noun, const QString& name);
     void setRows(const SetupEntry& party, const QVector<Rows>& rows); // those of queries()
     std::optional<SetupEntry> webhook() const; // of a merchant that has one
-    void retranslate();
+    void present();
 
 Q_SIGNALS:
     void recordWanted(const QString& pageId, const QString& recordId);

@@ -1,7 +1,7 @@
 #include "ui/pages/setup/setup_detail.h"
 
-#include "ui/pages/setup/setup_source.h"
 #include "ui/records/actions/setup_text.h"
+#include "ui/records/setup/setup_forms.h"
 #include "ui/toolkit/texts/setup_fields.h"
 
 #include <QBoxLayout>
@@ -22,25 +22,17 @@ QString actionName(const SetupAction& action, const SetupEntry& entry)
 
 } // namespace
 
-QString setupObstacle(const Session& session)
-{
-    const QString& role = session.facts().role;
-    if (role != u"admin"_s && role != u"finance"_s)
-        return SetupDetail::tr("Only admin and finance operators change the setup.");
-    return session.state().reads() ? QString() : SetupDetail::tr("Not connected.");
-}
-
 SetupDetail::SetupDetail(Session* session, QString list)
     : RecordInspector(session), m_list(std::move(list)), m_settings(new RecordSection), m_menu(new QMenu(this))
 {
-    arrange(stacked({buildContent()}), {u"primary"_s, u"more"_s});
+    arrange(stacked({buildContent()}), {{u"primary"_s, {}}, {u"more"_s, {}}});
     if (m_summary)
         head()->setInOwnWindow(true); // a page has nothing to close
     acts()->button(u"primary"_s)->setWeight(Button::Weight::Primary);
     acts()->button(u"more"_s)->setMenu(m_menu);
     connect(m_menu, &QMenu::aboutToShow, this, &SetupDetail::fillMenu);
     connect(session, &Session::stateChanged, this, &SetupDetail::updateActions);
-    SetupDetail::retranslate();
+    present();
 }
 
 QWidget* SetupDetail::buildContent()
@@ -90,12 +82,12 @@ void SetupDetail::received(const Answer& answer)
     m_readId = recordId();
     if (m_summary && entry)
         m_summary->setRows(*entry, answer.rows.mid(1));
-    retranslate();
+    present();
     if (isNew)
         Q_EMIT changed();
 }
 
-void SetupDetail::retranslate()
+void SetupDetail::present()
 {
     if (!m_entry)
         return showNotice(tr("Nothing selected."), tr("Select a row to see its settings."));
@@ -110,7 +102,7 @@ void SetupDetail::retranslate()
     head()->setHead({m_entry->status(), {}, isLimit ? actions::limitTitle(m_entry->id) : m_entry->id, {}, {}});
     QString requestId = m_entry->requestId;
     if (m_summary) {
-        m_summary->retranslate();
+        m_summary->present();
         if (requestId.isEmpty())
             requestId = m_summary->webhook().value_or(SetupEntry()).requestId;
     }
@@ -118,22 +110,11 @@ void SetupDetail::retranslate()
     updateActions();
 }
 
-// The first is the primary action: Enable for a disabled entry, and otherwise the first that its noun declares.
-QVector<SetupAction> SetupDetail::entryActions() const
-{
-    QVector<SetupAction> offered = setupNoun(m_entry->noun).actions;
-    offered.removeIf([this](const SetupAction& action) {
-        return action.addsEntry() || (action.isOffered && !action.isOffered(m_entry->settings));
-    });
-    std::ranges::stable_partition(offered, [](const SetupAction& action) { return action.id == u"enable"_s; });
-    return offered;
-}
-
 void SetupDetail::updateActions()
 {
     if (!m_entry)
         return;
-    const QVector<SetupAction> offered = entryActions();
+    const QVector<SetupAction> offered = actionsFor(*m_entry);
     const QString why = setupObstacle(*session());
     if (!offered.isEmpty()) {
         acts()->button(u"primary"_s)->setText(offered.front().button);
@@ -150,7 +131,7 @@ void SetupDetail::updateActions()
 void SetupDetail::act(const QString& button)
 {
     if (button == u"primary"_s && m_entry)
-        Q_EMIT actionChosen(entryActions().front(), *m_entry);
+        Q_EMIT actionChosen(actionsFor(*m_entry).front(), *m_entry);
 }
 
 void SetupDetail::fillMenu()
@@ -159,7 +140,7 @@ void SetupDetail::fillMenu()
     qDeleteAll(m_menu->findChildren<QMenu*>());
     if (!m_entry)
         return;
-    for (const SetupAction& action : entryActions().mid(1))
+    for (const SetupAction& action : actionsFor(*m_entry).mid(1))
         addToMenu(m_menu, action, *m_entry);
     if (m_entry->noun != u"merchant"_s)
         return;

@@ -9,9 +9,6 @@ class QMenu;
 
 namespace tekil::ui::setup {
 
-// Why this operator cannot change the setup now; otherwise empty.
-QString setupObstacle(const Session& session);
-
 class SetupDetail : public RecordInspector {
     Q_OBJECT
 public:
@@ -24,12 +21,11 @@ Q_SIGNALS:
 private:
     QVector<Query> queries() const override;
     void received(const Answer& answer) override;
-    void retranslate() override;
+    void present();
     void act(const QString& button) override;
     void resizeEvent(QResizeEvent* event) override;
 
     QWidget* buildContent();
-    QVector<SetupAction> entryActions() const;
     void updateActions();
     void fillMenu();
     void addToMenu(QMenu* menu, const SetupAction& action, const SetupEntry& entry);

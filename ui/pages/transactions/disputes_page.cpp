@@ -3,7 +3,6 @@
 #include "sql_console.h"
 #include "ui/records/operation/dispute_text.h"
 #include "ui/records/payments/payment_inspector.h"
-#include "ui/toolkit/db/scoped_list_source.h"
 
 namespace tekil::ui::transactions {
 
@@ -11,49 +10,40 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-QVector<Column> disputeColumns()
+Cells disputeCells(const Row& row)
 {
-    QVector<Column> columns{{u"state"_s, DisputesPage::tr("Status"), ColumnKind::State, 144, true, false, false},
-                            {u"due"_s, DisputesPage::tr("Evidence due"), ColumnKind::Time, 150, false, true, false},
-                            {u"amount"_s, DisputesPage::tr("Amount"), ColumnKind::Money, 104, false, false, false},
-                            {u"currency"_s, {}, ColumnKind::Currency, 44},
-                            {u"invoice"_s, DisputesPage::tr("Invoice"), ColumnKind::Text, 110},
-                            {u"reason"_s, DisputesPage::tr("Reason"), ColumnKind::Text, 170},
-                            {u"with"_s, DisputesPage::tr("Assignee"), ColumnKind::Person, 100},
-                            {u"merchant"_s, DisputesPage::tr("Merchant"), ColumnKind::Text, 110},
-                            {u"provider"_s, DisputesPage::tr("Provider"), ColumnKind::Text, 90},
-                            {u"reference"_s, DisputesPage::tr("Reference"), ColumnKind::Text, 150}};
-    for (int column = 5; column < columns.size(); ++column) {
-        columns[column].secondary = true;
-        columns[column].dropOrder = column - 4;
-    }
-    return columns;
+    const Operation dispute = operationOf(jsonOf(row.text("record")));
+    return {{"state", statusWord(dispute.shownStatus)},
+            {"due", dispute.deadlineUs == 0 ? std::nullopt : std::optional(dispute.deadlineUs)},
+            {"amount", dispute.amount()},
+            {"currency", dispute.currency},
+            {"invoice", dispute.invoice},
+            {"reason", disputes::disputeReason(dispute.reason)},
+            {"merchant", dispute.merchant},
+            {"provider", dispute.provider},
+            {"reference", dispute.providerReference}};
 }
 
-RecordRow disputeRow(const Row& row)
+ListDeclaration disputeList()
 {
-    const Operation dispute = operationOf(jsonOf(row.text(1)));
-    const auto text = [](const QString& value) { return value.isEmpty() ? QVariant() : QVariant(value); };
-    RecordRow record;
-    record.id = dispute.operationId;
-    record.cursor = QString::number(row.int64(3)) + u' ' + dispute.operationId;
-    record.cells = {QVariant::fromValue(statusWord(dispute.shownStatus)),
-                    dispute.deadlineUs == 0 ? QVariant() : QVariant(static_cast<qint64>(dispute.deadlineUs)),
-                    QVariant::fromValue(dispute.amount()),
-                    dispute.currency,
-                    dispute.invoice,
-                    text(disputes::disputeReason(dispute.reason)),
-                    text(row.text(4)),
-                    dispute.merchant,
-                    dispute.provider,
-                    text(dispute.providerReference)};
-    record.pending = row.boolean(2);
-    return record;
-}
-
-bool applyDisputeTerms(ListQuery& list, const QString& terms, std::int64_t nowUs)
-{
-    return applyFilter(list, recovery::workTerms(), terms, nowUs);
+    using enum ColumnKind;
+    return {.statement = ListQuery(sql::console::records::disputes),
+            .columns = {Column{u"state"_s, DisputesPage::tr("Status"), State, 144}.pinned(),
+                        Column{u"due"_s, DisputesPage::tr("Evidence due"), Time, 150}.withSort().required(),
+                        Column{u"amount"_s, DisputesPage::tr("Amount"), Money, 104}.required(), currencyColumn(),
+                        Column{u"invoice"_s, DisputesPage::tr("Invoice"), Text, 110},
+                        Column{u"reason"_s, DisputesPage::tr("Reason"), Text, 170}.quiet(1),
+                        Column{u"with"_s, DisputesPage::tr("Assignee"), Person, 100}.from("taken_by").quiet(2),
+                        Column{u"merchant"_s, DisputesPage::tr("Merchant"), Text, 110}.quiet(3),
+                        Column{u"provider"_s, DisputesPage::tr("Provider"), Text, 90}.quiet(4),
+                        Column{u"reference"_s, DisputesPage::tr("Reference"), Text, 150}.quiet(5)},
+            .id = "dispute_id",
+            .cursor = {{u":cursor_us"_s, "deadline_us"}, {u":cursor_id"_s, "dispute_id"}},
+            .cells = disputeCells,
+            .scopes = {{u"open"_s, DisputesPage::tr("Open")},
+                       {u"closed"_s, DisputesPage::tr("Closed")},
+                       {u"all"_s, DisputesPage::tr("All")}},
+            .filter = recovery::workSyntax(DisputesPage::tr("field:value, for example merchant:shop or assignee:me"))};
 }
 
 } // namespace
@@ -61,15 +51,11 @@ bool applyDisputeTerms(ListQuery& list, const QString& terms, std::int64_t nowUs
 DisputesPage::DisputesPage(Session* session)
     : WorkPage(session, u"dispute/"_s,
                {.id = u"disputes"_s,
-                .columns = disputeColumns,
-                .source = new ScopedListSource(session, sql::console::records::disputes, u":cursor_us"_s, disputeRow,
-                                               applyDisputeTerms),
+                .source = new ListSource(session, disputeList()),
                 .detail = new payments::PaymentInspector(session),
                 .sortColumn = u"due"_s,
                 .order = Qt::AscendingOrder,
-                .syntax = payments::paymentSyntax<recovery::workTerms>(recovery::workPresets),
-                .scopes = {u"open"_s, u"closed"_s, u"all"_s},
-                .actions = {u"take"_s, u"note"_s, u"handOver"_s},
+                .actions = recovery::workActions(),
                 .selectsMany = true})
 {
     start();
@@ -87,15 +73,6 @@ EmptyText DisputesPage::emptyText() const
             filter() == u"closed"_s ? tr("No closed disputes.") : tr("No disputes yet."),
             sources,
             {}};
-}
-
-void DisputesPage::retranslate()
-{
-    scopes()->setWord(u"open"_s, tr("Open"));
-    scopes()->setWord(u"closed"_s, tr("Closed"));
-    scopes()->setWord(u"all"_s, tr("All"));
-    filterField()->setPlaceholderText(tr("field:value, for example merchant:shop or assignee:me"));
-    scopes()->setAccessibleName(tr("Dispute filter"));
 }
 
 } // namespace tekil::ui::transactions

@@ -15,7 +15,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    void retranslate() override;
 };
 
 } // namespace tekil::ui::transactions

@@ -1,24 +1,13 @@
 #include "ui/pages/transactions/transaction_list.h"
 
+#include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_inspector.h"
-#include "ui/records/payments/payment_syntax.h"
 
 namespace tekil::ui::transactions {
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace {
-
-payments::FilterTerms transactionTerms()
-{
-    payments::FilterTerms terms{.fields = {u"state"_s, u"reference"_s, u"key"_s, u"merchant"_s, u"account"_s,
-                                           u"amount"_s, u"created"_s, u"id"_s, u"currency"_s, u"provider"_s,
-                                           u"invoice"_s, u"destination"_s, u"metadata"_s}};
-    for (const QString& status :
-         {u"AwaitingApproval"_s, u"Processing"_s, u"Unknown"_s, u"Completed"_s, u"Failed"_s, u"Returned"_s})
-        terms.statuses.append({status, statusWord(status).word});
-    return terms;
-}
 
 QVector<PresetView> transferPresets()
 {
@@ -35,106 +24,84 @@ QVector<PresetView> withdrawalPresets()
            + transferPresets();
 }
 
-// `own` has the columns that the other kinds lack. The last ones go first when the page is narrow.
-QVector<Column> transactionColumns(const QString& reference, const QVector<Column>& own)
-{
-    QVector<Column> columns{{u"state"_s, TransactionList::tr("Status"), ColumnKind::State, 160, true, false, false},
-                            {u"amount"_s, TransactionList::tr("Amount"), ColumnKind::Money, 104, false, false, false},
-                            {u"currency"_s, {}, ColumnKind::Currency, 44},
-                            {u"created"_s, TransactionList::tr("Created"), ColumnKind::Time, 130, false, true},
-                            {u"reference"_s, reference, ColumnKind::Text, 130}};
-    columns[3].showsMilliseconds = false;
-    const qsizetype always = columns.size();
-    columns << Column{u"merchant"_s, TransactionList::tr("Merchant"), ColumnKind::Text, 96}
-            << Column{u"account"_s, TransactionList::tr("From account"), ColumnKind::Text, 110} << own
-            << Column{u"key"_s, TransactionList::tr("Idempotency key"), ColumnKind::Key, 140};
-    for (qsizetype column = always; column < columns.size(); ++column) {
-        columns[column].secondary = true;
-        columns[column].dropOrder = static_cast<int>(column - always + 1);
-    }
-    return columns;
-}
-
-QVector<Column> withdrawalColumns()
-{
-    return transactionColumns(
-        TransactionList::tr("Reference"),
-        {{u"destination"_s, TransactionList::tr("Destination"), ColumnKind::Key, 150},
-         {u"provider"_s, TransactionList::tr("Provider"), ColumnKind::Text, 90},
-         {u"providerReference"_s, TransactionList::tr("Provider reference"), ColumnKind::Key, 150}});
-}
-
-QVector<Column> transferColumns()
-{
-    return transactionColumns(TransactionList::tr("Reference"),
-                              {{u"toAccount"_s, TransactionList::tr("To account"), ColumnKind::Text, 110}});
-}
-
-QVector<Column> refundColumns()
-{
-    return transactionColumns(
-        TransactionList::tr("Invoice"),
-        {{u"provider"_s, TransactionList::tr("Provider"), ColumnKind::Text, 90},
-         {u"providerReference"_s, TransactionList::tr("Provider reference"), ColumnKind::Key, 150}});
-}
-
 template <typename Value>
 Value byKind(ListKind kind, Value refund, Value transfer, Value withdrawal)
 {
     return kind == ListKind::Refund ? refund : kind == ListKind::Transfer ? transfer : withdrawal;
 }
 
-class TransactionSource : public ListSource {
-public:
-    TransactionSource(Session* session, ListKind kind) : ListSource(session), m_kind(kind) {}
+FilterSyntax transactionSyntax(ListKind kind)
+{
+    FilterField state{.name = u"state"_s,
+                      .type = FilterField::Type::Choice,
+                      .label = TransactionList::tr("Status"),
+                      .offersLabels = true};
+    for (const QString& status : u"AwaitingApproval Processing Unknown Completed Failed Returned"_s.split(u' '))
+        state.choices.append(
+            {payments::snakeCase(status), statusWord(status).word, FilterTerm{u"state"_s, {{u":state"_s, status}}}});
+    return recordSyntax(
+        QVector<FilterField>{state, {u"destination"_s}}
+            + commonFields(u"created merchant provider currency amount invoice account reference key id metadata"),
+        kind == ListKind::Withdrawal ? withdrawalPresets() : transferPresets(),
+        TransactionList::tr("field:value, for example state:failed or metadata.order:A-7"));
+}
 
-private:
-    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override
-    {
-        ListQuery list = operationList().where(byKind(m_kind, u"refund"_s, u"transfer"_s, u"withdrawal"_s), {});
-        if (!applyFilter(list, transactionTerms(), request.query.filter, session()->serverNowUs()))
-            return std::nullopt;
-        return QVector<Query>{paged(list, request, {u":cursor_us"_s, u":cursor_id"_s})};
-    }
+QVector<Column> transactionColumns(ListKind kind)
+{
+    using enum ColumnKind;
+    const QString reference = kind == ListKind::Refund ? TransactionList::tr("Invoice")
+                                                       : TransactionList::tr("Reference");
+    QVector<Column> columns{
+        Column{u"state"_s, TransactionList::tr("Status"), State, 160}.pinned(),
+        Column{u"amount"_s, TransactionList::tr("Amount"), Money, 104}.required(),
+        currencyColumn(),
+        Column{u"created"_s, TransactionList::tr("Created"), Time, 130}.from("created_us").withSort().inSeconds(),
+        Column{u"reference"_s, reference, Text, 130},
+        Column{u"merchant"_s, TransactionList::tr("Merchant"), Text, 96}.quiet(1),
+        Column{u"account"_s, TransactionList::tr("From account"), Text, 110}.quiet(2)};
+    if (kind == ListKind::Withdrawal)
+        columns << Column{u"destination"_s, TransactionList::tr("Destination"), Key, 150}.quiet(3);
+    if (kind == ListKind::Transfer)
+        columns << Column{u"toAccount"_s, TransactionList::tr("To account"), Text, 110}.quiet(3);
+    else
+        columns << Column{u"provider"_s, TransactionList::tr("Provider"), Text, 90}.quiet(4)
+                << Column{u"providerReference"_s, TransactionList::tr("Provider reference"), Key, 150}.quiet(5);
+    return columns << Column{u"key"_s, TransactionList::tr("Idempotency key"), Key, 140}.quiet(6);
+}
 
-    RecordRow rowOf(const Row& row) const override
-    {
-        const Operation one = operationOf(jsonOf(row.text(1)));
-        const auto text = [](const QString& value) { return value.isEmpty() ? QVariant() : QVariant(value); };
-        RecordRow record;
-        record.id = one.operationId;
-        record.cursor = QString::number(one.createdUs) + u' ' + one.operationId;
-        record.cells = {QVariant::fromValue(statusWord(one.shownStatus)),
-                        QVariant::fromValue(one.amount()),
-                        one.currency,
-                        qint64{one.createdUs},
-                        one.invoice,
-                        one.merchant,
-                        QString::number(one.accountId)};
-        if (m_kind == ListKind::Withdrawal)
-            record.cells << text(one.destination);
-        if (m_kind == ListKind::Transfer)
-            record.cells << QString::number(one.toAccountId);
-        else
-            record.cells << one.provider << text(one.providerReference);
-        record.cells << text(one.key);
-        record.pending = row.boolean(2);
-        return record;
-    }
+Cells transactionCells(const Row& row)
+{
+    const Operation one = operationOf(jsonOf(row.text("record")));
+    return {{"state", statusWord(one.shownStatus)},
+            {"amount", one.amount()},
+            {"currency", one.currency},
+            {"reference", one.invoice},
+            {"merchant", one.merchant},
+            {"account", QString::number(one.accountId)},
+            {"destination", one.destination},
+            {"toAccount", QString::number(one.toAccountId)},
+            {"provider", one.provider},
+            {"providerReference", one.providerReference},
+            {"key", one.key}};
+}
 
-    ListKind m_kind;
-};
+ListDeclaration transactionList(ListKind kind)
+{
+    return {.statement = operationList().where(byKind(kind, u"refund"_s, u"transfer"_s, u"withdrawal"_s), {}),
+            .columns = transactionColumns(kind),
+            .id = "record_id",
+            .cursor = {{u":cursor_us"_s, "created_us"}, {u":cursor_id"_s, "record_id"}},
+            .cells = transactionCells,
+            .filter = transactionSyntax(kind)};
+}
 
 } // namespace
 
 TransactionList::TransactionList(Session* session, ListKind kind)
     : ListPage(session, {.id = byKind(kind, u"refunds"_s, u"transfers"_s, u"withdrawals"_s),
-                         .columns = byKind(kind, refundColumns, transferColumns, withdrawalColumns),
-                         .source = new TransactionSource(session, kind),
+                         .source = new ListSource(session, transactionList(kind)),
                          .detail = new payments::PaymentInspector(session),
                          .sortColumn = u"created"_s,
-                         .syntax = payments::paymentSyntax<transactionTerms>(
-                             kind == ListKind::Withdrawal ? withdrawalPresets : transferPresets),
                          .selectsMany = true}),
       m_kind(kind)
 {
@@ -155,7 +122,7 @@ EmptyText TransactionList::emptyText() const
 {
     if (!filter().isEmpty())
         return {EmptyText::Kind::NothingMatches,
-                tr("Nothing matches %1.").arg(payments::filterFor(filter(), formatter().language())),
+                tr("Nothing matches %1.").arg(filterFor(filter(), formatter().language())),
                 tr("Press Esc to clear the filter."), tr("Clear filter")};
     if (m_kind == ListKind::Refund)
         return {EmptyText::Kind::NothingYet, tr("No refunds yet."), tr("To request one, open its payment."), {}};
@@ -168,12 +135,6 @@ EmptyText TransactionList::emptyText() const
             tr("No withdrawals yet."),
             tr("Withdrawals are off by default. An admin allows them for each merchant in Setup."),
             {}};
-}
-
-void TransactionList::retranslate()
-{
-    filterField()->setPlaceholderText(tr("field:value, for example state:failed or metadata.order:A-7"));
-    filterField()->setToolTip(transactionTerms().fields.join(u": "_s) + u':');
 }
 
 } // namespace tekil::ui::transactions

@@ -17,7 +17,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    void retranslate() override;
 
     ListKind m_kind;
 };

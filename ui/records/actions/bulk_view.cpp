@@ -9,7 +9,6 @@
 #include "ui/toolkit/widgets/tables/record_table.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QJsonDocument>
@@ -51,7 +50,6 @@ BulkView::BulkView(Session* session)
     connect(m_table, &RecordTable::activated, this,
             [this](const QString& id) { Q_EMIT recordWanted(u"record"_s, id); });
     showItems();
-    onLanguageChange(this, [this] { showItems(); });
 }
 
 void BulkView::showPreview(const QJsonObject& preview)

@@ -1,7 +1,6 @@
 #include "ui/records/actions/close_balances.h"
 
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 
@@ -26,7 +25,6 @@ CloseBalances::CloseBalances(Session* session)
         showTotals();
         Q_EMIT loaded();
     });
-    onLanguageChange(this, [this] { showTotals(); });
     showTotals();
     hide();
 }

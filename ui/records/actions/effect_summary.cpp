@@ -1,7 +1,6 @@
 #include "ui/records/actions/effect_summary.h"
 
 #include "ui/records/actions/effect_view.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QJsonDocument>
@@ -21,7 +20,6 @@ EffectSummary::EffectSummary(Session* session)
     column->setSpacing(px(4));
     column->addWidget(m_title);
     column->addWidget(m_list);
-    onLanguageChange(this, [this] { showLines(); });
     showLines();
 }
 

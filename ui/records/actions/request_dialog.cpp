@@ -70,8 +70,8 @@ RequestSubject subjectOf(const QString& kind, const std::function<ActionFacts()>
 RequestDialog::RequestDialog(Session* session, const QString& kind, const RequestSubject& subject, QWidget* over)
     : FormDialog(over, 1000), m_session(session), m_kind(kind), m_subject(subject), m_dryRun(new DryRun(session, this)),
       m_reasonCodeRow(nullptr), m_reasonRow(nullptr), m_kindRow(nullptr), m_reasonCode(new QComboBox),
-      m_evidenceKind(new QComboBox), m_reason(linesField(4)), m_attach(new Button({})), m_fileRows(new QVBoxLayout),
-      m_effectTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_evidenceKind(new QComboBox), m_reason(linesField(4)), m_attach(new Button(tr("Attach file…"))),
+      m_fileRows(new QVBoxLayout), m_effectTitle(new Label(tr("Preview"), Face::Body, QFont::Bold)),
       m_effectNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_found(new evidence::EvidenceView),
       m_warnings(new MessageBand(MessageBand::Kind::Warning)), m_changes(new ChangeTable), m_postings(new PostingTable)
 {
@@ -171,7 +171,9 @@ void RequestDialog::build()
     addEvidence(form);
     form->addStretch(1);
     columns->addWidget(buildPreview(), 3); // last, for the tab order
-    retranslate();
+    m_reasonCodeRow->setLabel(tr("Reason"));
+    m_kindRow->setLabel(tr("Evidence"));
+    showTexts();
     connect(m_reasonCode, &QComboBox::currentIndexChanged, this, [this] {
         m_reasonCodeRow->setNote({}, {});
         if (dependsOnReason())
@@ -184,7 +186,7 @@ void RequestDialog::build()
     });
 }
 
-void RequestDialog::retranslate()
+void RequestDialog::showTexts()
 {
     const QString money = formatter().money(m_subject.amount.minor, m_subject.amount.exponent,
                                             m_subject.amount.currency);
@@ -208,12 +210,8 @@ void RequestDialog::retranslate()
                                                                : tr("Charged amount"));
     if (m_fields)
         m_fields->updateTexts();
-    m_reasonCodeRow->setLabel(tr("Reason"));
     m_reasonRow->setLabel(needsEvidence() ? tr("What the evidence says, and its source")
                                           : tr("Comment for the approver"));
-    m_kindRow->setLabel(tr("Evidence"));
-    m_attach->setText(tr("Attach file…"));
-    m_effectTitle->setText(tr("Preview"));
     const auto nameItems = [](QComboBox* box, const QString& none, QString (*word)(const QString&)) {
         for (int i = 0; i < box->count(); ++i) {
             const QString code = box->itemData(i).toString();
@@ -324,7 +322,7 @@ void RequestDialog::selectFirstChoices()
     for (const auto& [list, code] : {std::pair(m_reasonCode, m_firstReason), {m_evidenceKind, m_firstEvidenceKind}})
         if (list->currentIndex() <= 0)
             list->setCurrentIndex(std::max(list->findData(code), 0));
-    retranslate();
+    showTexts();
 }
 
 void RequestDialog::fillHeldEvidence()
@@ -502,7 +500,7 @@ void RequestDialog::takePreview(const QJsonObject& preview)
         m_bulk->show();
     }
     fillHeldEvidence();
-    retranslate();
+    showTexts();
     if (const QString first = std::exchange(m_firstAmount, {}); m_amount && m_amount->text() == first) {
         const QString own = typedAmount(preview[u"amountMinor"_s].toInteger(), m_subject.amount.exponent,
                                         formatter().language());
@@ -725,19 +723,6 @@ void RequestDialog::freeze(bool frozen)
     for (QWidget* field : fields)
         if (field)
             field->setEnabled(!frozen);
-}
-
-void RequestDialog::changeEvent(QEvent* event)
-{
-    FormDialog::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    retranslate();
-    if (m_amount)
-        onAmount();
-    else
-        showPreview();
-    showAct();
 }
 
 } // namespace tekil::ui::actions

@@ -45,14 +45,14 @@ struct RequestSubject {
     Amount amount;              // of the payment
     std::int64_t leftMinor = 0; // what can still be given back
     std::int64_t accountId = 0, collectionAccountId = 0;
-    std::function<RequestWords()> words = {}; // asked for again in another language
+    std::function<RequestWords()> words = {};
     QJsonObject beside = {}; // what the kind wants to know beside its evidence: {"payment": "…"}
     std::optional<std::int64_t> limitValue = {}; // for change_limit; none removes the limit
     std::function<RequestFields*()> fields = {}; // the form takes ownership; it then asks for an amount too
     bool hasFixedAmount = false; // unless this is set
 };
 
-// For any object but a payment. `facts` is called again when the language changes.
+// For any object but a payment.
 RequestSubject subjectOf(const QString& kind, const std::function<ActionFacts()>& facts);
 
 class RequestDialog : public FormDialog {
@@ -81,9 +81,6 @@ public:
 Q_SIGNALS:
     void requested(const QString& requestId);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     // A file that is kept has its SHA-256; until then it is read, or the act that sends it is under way.
     struct File {
@@ -93,7 +90,7 @@ private:
     };
 
     void build();
-    void retranslate();
+    void showTexts();
     void addAmount(QVBoxLayout* form);
     void addEvidence(QVBoxLayout* form);
     QWidget* buildPreview();

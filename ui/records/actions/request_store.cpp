@@ -1,10 +1,8 @@
-// Column by column, in the order of sql/console/actions.
 #include "ui/records/actions/request_store.h"
 
 #include "sql_console.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_items.h"
-#include "ui/records/assignments/work_page.h"
 #include "ui/toolkit/db/list_query.h"
 
 #include <QJsonArray>
@@ -16,8 +14,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace sqlActions = sql::console::actions;
 
 namespace {
-
-constexpr int kListRows = 200;
 
 QJsonObject objectOf(const QString& text)
 {
@@ -56,47 +52,41 @@ bool waitsForDecision(RequestState state)
     return state == RequestState::Pending || state == RequestState::SentBack;
 }
 
-std::optional<QVector<Query>> listQueries(const QString& which, const QString& filter, std::int64_t nowUs,
-                                          std::int64_t newsSinceUs)
+QVector<Query> countQueries(std::int64_t newsSinceUs)
 {
-    const bool waits = which == u"for_me"_s || which == u"mine"_s;
-    ListQuery list(sqlActions::list);
-    list.where(which, {}).order(waits ? u"oldest"_s : u"newest"_s).value(u":limit"_s, kListRows);
-    if (!applyFilter(list, recovery::workTerms(), filter, nowUs))
-        return std::nullopt;
-    return QVector{list.build(), statement(sqlActions::counts),
-                   statement(sqlActions::news, {{u":since_us"_s, qlonglong(newsSinceUs)}})};
+    return {statement(sqlActions::counts), statement(sqlActions::news, {{u":since_us"_s, qlonglong(newsSinceUs)}})};
 }
 
 RequestHead headOf(const Row& row)
 {
     RequestHead head;
-    head.id = row.text(0);
-    head.kind = row.text(1);
-    head.objectId = row.text(2);
-    const std::optional<RequestState> state = actionStateFromName(row.text(3).toStdString());
+    head.id = row.text("request_id");
+    head.kind = row.text("kind");
+    head.objectId = row.text("object_id");
+    const std::optional<RequestState> state = actionStateFromName(row.text("state").toStdString());
     TEKIL_CHECK(state.has_value());
     head.state = *state;
-    head.version = static_cast<int>(row.int64(4));
-    head.effectHash = row.text(5);
-    head.objectVersion = row.int64(6);
-    if (!row.isNull(7) && !row.isNull(8) && head.kind != u"change_limit"_s) // a limit is not in minor units
-        head.amount = Amount{row.int64(7), static_cast<int>(row.int64(9)), row.text(8)};
-    head.maker = row.text(10);
-    head.isMine = !row.isNull(11) && row.boolean(11);
-    head.mayDecide = !row.isNull(12) && row.boolean(12);
-    head.requestedUs = row.int64(13);
-    head.expiresUs = row.int64(14);
-    head.endedUs = row.int64Or(15, 0);
-    head.decidersNeeded = static_cast<int>(row.int64(16));
-    head.decidersSoFar = static_cast<int>(row.int64(17));
-    head.invoice = row.text(18);
-    head.merchant = row.text(19);
-    head.provider = row.text(20);
-    head.accountId = row.int64Or(21, 0);
-    head.collectionAccountId = row.int64Or(22, 0);
-    head.paymentMinor = row.int64Or(23, 0);
-    head.about = objectOf(row.text(24));
+    head.version = static_cast<int>(row.int64("version"));
+    head.effectHash = row.text("effect_hash");
+    head.objectVersion = row.int64("object_version");
+    if (!row.isNull("amount_minor") && !row.isNull("currency")
+        && head.kind != u"change_limit"_s) // a limit is not in minor units
+        head.amount = Amount{row.int64("amount_minor"), static_cast<int>(row.int64("exponent")), row.text("currency")};
+    head.maker = row.text("requested_by");
+    head.isMine = !row.isNull("is_mine") && row.boolean("is_mine");
+    head.mayDecide = !row.isNull("may_decide") && row.boolean("may_decide");
+    head.requestedUs = row.int64("created_us");
+    head.expiresUs = row.int64("expires_us");
+    head.endedUs = row.int64Or("ended_us", 0);
+    head.decidersNeeded = static_cast<int>(row.int64("deciders_needed"));
+    head.decidersSoFar = static_cast<int>(row.int64("approvals"));
+    head.invoice = row.text("invoice_id");
+    head.merchant = row.text("merchant");
+    head.provider = row.text("provider");
+    head.accountId = row.int64Or("account_id", 0);
+    head.collectionAccountId = row.int64Or("collection_account_id", 0);
+    head.paymentMinor = row.int64Or("payment_minor", 0);
+    head.about = objectOf(row.text("about"));
     if (const QJsonArray totals = bulkTotals(head.about); isBulk(head.kind) && head.amount)
         head.amount->minor = totals.at(0)[u"amountMinor"_s].toInteger();
     return head;
@@ -113,9 +103,9 @@ RequestLists listsOf(const Answer& answer)
     for (const Row& row : answer.rows.at(2)) {
         RequestRecord ended;
         ended.head = headOf(row);
-        ended.code = row.text(25);
+        ended.code = row.text("code");
         ended.isReturned = true; // it has only just been sent back, if at all
-        lists.news << RequestNews{ended, row.int64(26)};
+        lists.news << RequestNews{ended, row.int64("updated_us")};
     }
     return lists;
 }
@@ -236,12 +226,13 @@ Act decideAct(const RequestHead& head, const QString& decision, const QString& r
                                            {u":effect_hash"_s, head.effectHash},
                                            {u":decision"_s, decision},
                                            {u":reason"_s, reason}}),
-            decisionWords(decision, head)};
+            decisionWords(decision, head), decidedText(decision)};
 }
 
 Act withdrawAct(const RequestHead& head)
 {
-    return {statement(sqlActions::withdraw, {{u":request_id"_s, head.id}}), decisionWords(u"withdraw"_s, head)};
+    return {statement(sqlActions::withdraw, {{u":request_id"_s, head.id}}), decisionWords(u"withdraw"_s, head),
+            decidedText(u"withdraw"_s)};
 }
 
 Act attachAct(const QString& name, const QString& base64, const QString& what)

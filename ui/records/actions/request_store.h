@@ -18,9 +18,8 @@ struct RequestLists {
     int returned = 0; // of those, sent back
     QVector<RequestNews> news; // the oldest first
 };
-// which: "for_me", "mine", "decided", "expired".
-std::optional<QVector<Query>> listQueries(const QString& which, const QString& filter, std::int64_t nowUs,
-                                          std::int64_t newsSinceUs);
+// They follow the list of requests in one read, for listsOf.
+QVector<Query> countQueries(std::int64_t newsSinceUs);
 RequestLists listsOf(const Answer& answer);
 
 RequestHead headOf(const Row& row);

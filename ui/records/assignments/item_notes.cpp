@@ -1,13 +1,8 @@
 #include "ui/records/assignments/item_notes.h"
 
-#include "ui/toolkit/widgets/text/language_change.h"
-
 namespace tekil::ui::recovery {
 
-ItemNotes::ItemNotes(Session* session) : m_session(session)
-{
-    onLanguageChange(this, [this] { setNotes(m_notes); });
-}
+ItemNotes::ItemNotes(Session* session) : m_session(session) {}
 
 void ItemNotes::read(const QString& kind, const QString& objectId)
 {

@@ -7,18 +7,22 @@ namespace tekil::ui::recovery {
 
 using namespace Qt::Literals::StringLiterals;
 
-payments::FilterTerms workTerms()
+FilterSyntax workSyntax(const QString& hint)
 {
-    return {.fields = u"assignee invoice merchant provider currency amount created id"_s.split(u' ')};
+    return recordSyntax(commonFields(u"created merchant provider currency amount invoice assignee id"),
+                        {{WorkPage::tr("Assigned to me"), u"assignee:me"_s},
+                         {WorkPage::tr("Unassigned"), u"assignee:nobody"_s},
+                         {WorkPage::tr("Created today"), u"created:today"_s},
+                         {WorkPage::tr("Created before today"), u"created:..yesterday"_s},
+                         {WorkPage::tr("Older than a week"), u"created:..-8d"_s}},
+                        hint);
 }
 
-QVector<PresetView> workPresets()
+QVector<std::pair<QString, QString>> workActions()
 {
-    return {{WorkPage::tr("Assigned to me"), u"assignee:me"_s},
-            {WorkPage::tr("Unassigned"), u"assignee:nobody"_s},
-            {WorkPage::tr("Created today"), u"created:today"_s},
-            {WorkPage::tr("Created before today"), u"created:..yesterday"_s},
-            {WorkPage::tr("Older than a week"), u"created:..-8d"_s}};
+    return {{u"take"_s, WorkPage::tr("Assign to me")},
+            {u"note"_s, WorkPage::tr("Add note…")},
+            {u"handOver"_s, WorkPage::tr("Reassign…")}};
 }
 
 WorkPage::WorkPage(Session* session, QString prefix, ListSpec spec)
@@ -48,13 +52,9 @@ void WorkPage::updateActions()
                         : table()->isSelectionAway() ? tr("The selected items are no longer listed.")
                                                      : tr("Select one or more items.");
     acts()->setSelectionText(count > 1 ? tr("%n selected", nullptr, count) : QString());
-    for (const auto& [id, text] : {std::pair(u"take"_s, isAllMine() ? tr("Unassign") : tr("Assign to me")),
-                                   {u"note"_s, tr("Add note…")},
-                                   {u"handOver"_s, tr("Reassign…")}})
-        if (Button* button = acts()->button(id)) {
-            button->setText(text);
-            button->setEnabled(why.isEmpty());
-        }
+    acts()->button(u"take"_s)->setText(isAllMine() ? tr("Unassign") : tr("Assign to me"));
+    for (const QString& id : {u"take"_s, u"note"_s, u"handOver"_s})
+        acts()->button(id)->setEnabled(why.isEmpty());
     acts()->setReason(why);
 }
 

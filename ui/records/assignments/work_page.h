@@ -2,20 +2,19 @@
 #pragma once
 
 #include "ui/records/assignments/work_store.h"
-#include "ui/records/payments/payment_syntax.h"
 #include "ui/toolkit/lists/list_page.h"
 
 namespace tekil::ui::recovery {
 
 inline constexpr int kMostIds = 1'000; // in one action
 
-payments::FilterTerms workTerms();
-QVector<PresetView> workPresets();
+FilterSyntax workSyntax(const QString& hint = {});
+QVector<std::pair<QString, QString>> workActions();
 
 class WorkPage : public ListPage {
     Q_OBJECT
 protected:
-    // `prefix` makes an inbox id of a row's id: "case/". The spec's actions include "take" and "note".
+    // `prefix` makes an inbox id of a row's id: "case/". The spec's actions include workActions().
     WorkPage(Session* session, QString prefix, ListSpec spec);
 
     void updateActions() override;

@@ -23,15 +23,19 @@ CaseDetail::CaseDetail(Session* session)
       m_told(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_differences(new ChangeTable),
       m_notes(new payments::NotesBlock)
 {
-    QStringList requests;
+    arrange(stacked({m_evidence, m_whatToDo, m_outcome, m_differences, m_notes, m_toldTitle, m_told}));
+    acts()->show();
     for (const actions::ActionKind& kind : actions::actionKinds())
-        requests << kind.code;
-    arrange(stacked({m_evidence, m_whatToDo, m_outcome, m_differences, m_notes, m_toldTitle, m_told}), requests);
-    for (const QString& id : {u"resolve"_s, u"payment"_s, u"account"_s, u"file"_s, u"request"_s})
-        acts()->add(id, {});
+        acts()->add(kind.code, {});
+    for (const auto& [id, label] : {std::pair(u"resolve"_s, tr("Resolve")),
+                                    {u"payment"_s, {}},
+                                    {u"account"_s, tr("Show account")},
+                                    {u"file"_s, tr("Open file")},
+                                    {u"request"_s, tr("Open approval")}})
+        acts()->add(id, label);
     connect(m_evidence, &evidence::EvidenceView::recordWanted, this, &DetailView::recordWanted);
     connect(session, &Session::stateChanged, this, &CaseDetail::showActs);
-    retranslate();
+    showNotice(tr("No case selected."), tr("Select one in the list."));
 }
 
 void CaseDetail::received(const Answer& got)
@@ -182,18 +186,6 @@ void CaseDetail::act(const QString& id)
     const auto chosen = std::ranges::find(m_record->actions, id, &PossibleAction::action);
     if (chosen != m_record->actions.end() && recordId() == QString::number(m_record->id))
         requestEnd(session(), id, chosen->objectId, *m_record, this, [this](const QString&) { refresh(); });
-}
-
-void CaseDetail::retranslate()
-{
-    acts()->button(u"resolve"_s)->setText(tr("Resolve"));
-    acts()->button(u"account"_s)->setText(tr("Show account"));
-    acts()->button(u"file"_s)->setText(tr("Open file"));
-    acts()->button(u"request"_s)->setText(tr("Open approval"));
-    if (m_record)
-        showRecord();
-    else if (recordId().isEmpty())
-        showNotice(tr("No case selected."), tr("Select one in the list."));
 }
 
 } // namespace tekil::ui::reconciliation

@@ -34,7 +34,6 @@ private:
     QString outcomeText() const;
     qint64 ownAccount() const; // of a debt or of suspense, else 0
     qint64 tellingFile() const; // the latest that tells of it; 0: none
-    void retranslate() override;
 
     std::optional<CaseRecord> m_record;
     Label *m_whatToDo, *m_outcome, *m_toldTitle, *m_told;

@@ -1,7 +1,6 @@
 #include "ui/records/days/period_picker.h"
 
 #include "ui/toolkit/widgets/inputs/day_field.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 #include "ui/toolkit/widgets/theme/theme.h"
 
 #include <QComboBox>
@@ -23,13 +22,13 @@ PeriodPicker::PeriodPicker(QDate today)
         connect(field, &DayField::editingFinished, this, &PeriodPicker::readFields);
     }
     line->addStretch();
-    retranslate();
+    m_preset->setAccessibleName(tr("Period"));
+    m_firstField->setAccessibleName(tr("First day"));
+    m_lastField->setAccessibleName(tr("Last day"));
+    m_preset->addItems({tr("Today"), tr("Yesterday"), tr("Last 7 days"), tr("Last 30 days"), tr("This month"),
+                        tr("Last month"), tr("Last 90 days"), tr("Last 12 months"), tr("Custom period")});
     choose(Preset::Week);
     connect(m_preset, &QComboBox::activated, this, [this](int index) { choose(static_cast<Preset>(index)); });
-    onLanguageChange(this, [this] {
-        retranslate();
-        applyPreset();
-    });
 }
 
 void PeriodPicker::setToday(QDate today)
@@ -93,21 +92,6 @@ void PeriodPicker::readFields()
     m_first = first;
     m_last = last;
     choose(Preset::Custom);
-}
-
-void PeriodPicker::retranslate()
-{
-    const QStringList names{tr("Today"),        tr("Yesterday"),      tr("Last 7 days"),
-                            tr("Last 30 days"), tr("This month"),     tr("Last month"),
-                            tr("Last 90 days"), tr("Last 12 months"), tr("Custom period")};
-    for (int i = 0; i < names.size(); ++i) {
-        if (i == m_preset->count())
-            m_preset->addItem(QString());
-        m_preset->setItemText(i, names.at(i));
-    }
-    m_preset->setAccessibleName(tr("Period"));
-    m_firstField->setAccessibleName(tr("First day"));
-    m_lastField->setAccessibleName(tr("Last day"));
 }
 
 } // namespace tekil::ui

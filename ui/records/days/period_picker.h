@@ -40,7 +40,6 @@ Q_SIGNALS:
 private:
     void applyPreset();
     void readFields();
-    void retranslate();
 
     QComboBox* m_preset;
     DayField *m_firstField, *m_lastField;

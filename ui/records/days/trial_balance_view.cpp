@@ -6,7 +6,6 @@
 #include "ui/toolkit/exports/task_dialog.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 #include "ui/toolkit/widgets/tables/snapshot_model.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 namespace tekil::ui::days {
 
@@ -47,7 +46,6 @@ TrialBalanceView::TrialBalanceView(Session* session)
 {
     setModel(m_balances);
     showRows();
-    onLanguageChange(this, [this] { showRows(); });
 }
 
 void TrialBalanceView::showDays(const QString& firstDay, const QString& lastDay, const QString& state)

@@ -2,7 +2,6 @@
 
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/toolkit/widgets/inputs/controls.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 #include "ui/toolkit/widgets/theme/state_shape.h"
 
 #include <QBoxLayout>
@@ -50,7 +49,6 @@ EvidenceView::EvidenceView(QWidget* parent) : QWidget(parent), m_column(new QVBo
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     hide();
-    onLanguageChange(this, [this] { showLines(); });
 }
 
 void EvidenceView::setEvidence(const QJsonArray& evidence)

@@ -3,7 +3,6 @@
 
 #include "ui/toolkit/widgets/text/figures.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 #include "ui/toolkit/widgets/theme/theme.h"
 
 #include <QFontMetricsF>
@@ -25,7 +24,6 @@ CountLine::CountLine(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     say();
-    onLanguageChange(this, [this] { say(); });
 }
 
 QSize CountLine::sizeHint() const

@@ -46,7 +46,7 @@ FileDetail::FileDetail(Session* session)
       m_places{new QWidget, new QWidget, new QWidget}, m_sources{}
 {
     for (const FileRows what : kEach)
-        m_sources.at(at(what)) = new FileRowsSource(what, session, this);
+        m_sources.at(at(what)) = new ListSource(session, fileRowList(what), this);
     build();
     connect(session, &Session::stateChanged, this, &FileDetail::showActs);
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
@@ -54,7 +54,13 @@ FileDetail::FileDetail(Session* session)
         showRows();
         showActs();
     });
-    retranslate();
+    makeTables();
+    m_tabs->setAccessibleName(tr("File tabs"));
+    m_tabs->setTabText(ProofTab, tr("Validation"));
+    m_tabs->setTabText(OpenTab, tr("Open"));
+    m_tabs->setTabText(LinesTab, tr("Lines"));
+    m_tabs->setTabText(RejectsTab, tr("Rejected"));
+    showNotice(tr("No file selected."), tr("Select one in the list, or import one with Ctrl+O."));
 }
 
 FileDetail::~FileDetail()
@@ -65,7 +71,10 @@ FileDetail::~FileDetail()
 
 void FileDetail::build()
 {
-    arrange(m_pages, {u"payment"_s, u"release"_s, u"void"_s, u"export"_s});
+    arrange(m_pages, {{u"payment"_s, tr("Open payment")},
+                      {u"release"_s, tr("Request approval…")},
+                      {u"void"_s, tr("Void…")},
+                      {u"export"_s, tr("Export")}});
     acts()->button(u"export"_s)->setLineIcon(Icon::Export);
     body()->insertWidget(1, m_aside);
     body()->insertWidget(body()->indexOf(m_pages), m_tabs);
@@ -80,16 +89,13 @@ void FileDetail::build()
     }
 }
 
-// Made anew after a change of language, since the columns' words are the models'.
 void FileDetail::makeTables()
 {
     const std::array<QString, kLists> names{tr("Lines"), tr("Open"), tr("Rejected")};
     for (const FileRows what : kEach) {
         KeysetModel*& model = m_models.at(at(what));
         RecordTable*& table = m_tables.at(at(what));
-        delete table;
-        delete model;
-        model = new KeysetModel(columnsOf(what), m_sources.at(at(what)), this);
+        model = new KeysetModel(m_sources.at(at(what))->list().columns, m_sources.at(at(what)), this);
         table = new RecordTable(names.at(at(what)));
         table->setModel(model);
         table->setStateKey(u"settlement/%1"_s.arg(at(what)));
@@ -217,8 +223,7 @@ void FileDetail::exportRows()
                                                                 {RejectsTab, {FileRows::Rejects, u"file_rejects"_s}}};
     const auto [what, id] = lists.value(m_tabs->currentIndex());
     if (std::optional<TableExport> list = listExport(id, m_tabs->tabText(m_tabs->currentIndex()),
-                                                     *m_sources.at(at(what)), m_models.at(at(what))->query(),
-                                                     columnsOf(what))) {
+                                                     *m_sources.at(at(what)), m_models.at(at(what))->query())) {
         list->filter.prepend(u"file:"_s);
         exportCsv(this, *session(), *list);
     }
@@ -233,27 +238,6 @@ void FileDetail::act(const QString& id)
         exportRows();
     else if (const QString payment = chosenPayment(); !payment.isEmpty())
         Q_EMIT recordWanted(u"record"_s, payment);
-}
-
-void FileDetail::retranslate()
-{
-    makeTables();
-    m_tabs->setAccessibleName(tr("File tabs"));
-    m_tabs->setTabText(ProofTab, tr("Validation"));
-    m_tabs->setTabText(OpenTab, tr("Open"));
-    m_tabs->setTabText(LinesTab, tr("Lines"));
-    m_tabs->setTabText(RejectsTab, tr("Rejected"));
-    acts()->button(u"export"_s)->setText(tr("Export"));
-    acts()->button(u"payment"_s)->setText(tr("Open payment"));
-    acts()->button(u"void"_s)->setText(tr("Void…"));
-    acts()->button(u"release"_s)->setText(tr("Request approval…"));
-    if (m_record) {
-        showRecord();
-        if (m_record->isHeld())
-            foresee();
-    } else if (recordId().isEmpty()) {
-        showNotice(tr("No file selected."), tr("Select one in the list, or import one with Ctrl+O."));
-    }
 }
 
 } // namespace tekil::ui::reconciliation

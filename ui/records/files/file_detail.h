@@ -4,7 +4,7 @@
 
 #include "ui/records/assignments/item_notes.h"
 #include "ui/records/files/file_record.h"
-#include "ui/records/files/file_rows_source.h"
+#include "ui/records/files/file_rows.h"
 #include "ui/toolkit/lists/record_inspector.h"
 
 #include <QStackedWidget>
@@ -46,7 +46,6 @@ private:
     void foresee();
     void act(const QString& id) override;
     QString chosenPayment() const;
-    void retranslate() override;
 
     static constexpr std::size_t kLists = 3;
 
@@ -58,7 +57,7 @@ private:
     ProofBlock* m_proof;
     FactsList* m_facts;
     std::array<QWidget*, kLists> m_places;
-    std::array<FileRowsSource*, kLists> m_sources;
+    std::array<ListSource*, kLists> m_sources;
     std::array<KeysetModel*, kLists> m_models{};
     std::array<RecordTable*, kLists> m_tables{};
     recovery::ItemNotes* m_notes = new recovery::ItemNotes(session());

@@ -7,7 +7,6 @@
 #include "ui/records/payments/payment_words.h"
 #include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/lists/record_pane.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QPainter>
@@ -42,7 +41,6 @@ KeyHistoryView::KeyHistoryView(Session& session, QWidget* parent)
     m_answer->hide();
     connect(m_diagram, &SequenceDiagram::stepChosen, this, &KeyHistoryView::showStep);
     connect(m_session, &Session::changed, this, &KeyHistoryView::readFollowed);
-    onLanguageChange(this, [this] { showRecord(); });
     arrange();
 }
 

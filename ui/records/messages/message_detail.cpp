@@ -29,8 +29,6 @@ QString ownerLink(const Message& message)
     return isOfWithdrawal(message) ? transfers::withdrawalLink(message.operationId) : message.operationId;
 }
 
-enum Field : std::uint8_t { RetryUntil = kMessageColumns, Payload, PayloadBytes, Endpoint };
-
 QString explanationOf(const Message& message)
 {
     const bool isWebhook = message.stage == u"webhook"_s, isQueued = message.stage == u"queue"_s;
@@ -57,8 +55,8 @@ QString explanationOf(const Message& message)
 
 MessageDetail::MessageDetail(Session* session)
     : RecordInspector(session), m_result(new MessageBand(MessageBand::Kind::Quiet)),
-      m_explanation(new Label({}, Face::Body)), m_errorTitle(new Label({}, Face::Body, QFont::Bold)),
-      m_error(new Label({}, Face::Second)), m_payloadTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_explanation(new Label({}, Face::Body)), m_errorTitle(new Label(tr("Last error"), Face::Body, QFont::Bold)),
+      m_error(new Label({}, Face::Second)), m_payloadTitle(new Label(tr("Payload"), Face::Body, QFont::Bold)),
       m_payloadNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_facts(new FactsList),
       m_payload(actions::linesField(10))
 {
@@ -68,11 +66,12 @@ MessageDetail::MessageDetail(Session* session)
     m_payload->setWordWrapMode(QTextOption::WrapAnywhere);
     m_error->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // a long word must not widen the pane
     arrange(stacked({m_explanation, m_notes, m_facts, m_errorTitle, m_error, m_payloadTitle, m_payloadNote, m_payload}),
-            {u"retry"_s, u"discard"_s, u"payment"_s});
+            {{u"retry"_s, {}}, {u"discard"_s, {}}, {u"payment"_s, {}}});
     body()->insertWidget(body()->indexOf(acts()), m_result);
     m_result->hide();
     connect(session, &Session::stateChanged, this, &MessageDetail::showActions);
-    MessageDetail::retranslate();
+    m_payload->setAccessibleName(tr("Payload"));
+    present();
 }
 
 void MessageDetail::setParked(const QStringList& ids)
@@ -145,10 +144,10 @@ void MessageDetail::received(const Answer& answer)
         const Row& row = answer.rows.front().front();
         const Message message = messageFrom(row);
         record = {.message = message,
-                  .retryUntilUs = row.int64Or(RetryUntil, 0),
-                  .payload = row.isNull(Payload) ? std::nullopt : std::optional(row.text(Payload)),
-                  .payloadBytes = row.int64(PayloadBytes),
-                  .endpoint = row.text(Endpoint),
+                  .retryUntilUs = row.int64Or("retry_until_us", 0),
+                  .payload = row.isNull("payload") ? std::nullopt : std::optional(row.text("payload")),
+                  .payloadBytes = row.int64("payload_bytes"),
+                  .endpoint = row.text("endpoint"),
                   .isDue = message.nextUs <= session()->serverNowUs()};
     } else if (m_record && m_record->message.id == recordId()) {
         record = m_record; // keeps the link to the payment, whose timeline has the outcome
@@ -158,7 +157,7 @@ void MessageDetail::received(const Answer& answer)
         return showBody();
     m_record = std::move(record);
     m_isGone = isGone;
-    retranslate();
+    present();
 }
 
 void MessageDetail::showRecord(const Record& record)
@@ -215,11 +214,8 @@ void MessageDetail::showPayload(const Record& record)
     m_payloadNote->setVisible(!note.isEmpty());
 }
 
-void MessageDetail::retranslate()
+void MessageDetail::present()
 {
-    m_errorTitle->setText(tr("Last error"));
-    m_payloadTitle->setText(tr("Payload"));
-    m_payload->setAccessibleName(tr("Payload"));
     if (m_record)
         showRecord(*m_record);
     else if (m_isGone)

@@ -36,7 +36,7 @@ private:
 
     QVector<Query> queries() const override;
     void received(const Answer& answer) override;
-    void retranslate() override;
+    void present();
     void act(const QString& id) override;
     void run(MessageAction action, const QStringList& ids, const QString& reason = {});
     void showActions();

@@ -1,20 +1,11 @@
 // The filter of the message lists: "stage:webhook merchant:shop type:payment.completed payment:<id> invoice:45982".
-// A word without a field is a payment id if it is a UUID, and otherwise an invoice.
+// A word is a payment's id, or the beginning of an invoice.
 #pragma once
 
-#include "ui/toolkit/lists/filter_bar.h"
-
-#include <QMap>
+#include "ui/toolkit/db/filter_syntax.h"
 
 namespace tekil::ui::messages {
 
-struct MessageFilter {
-    QMap<QString, QString> terms; // each field has a fragment of its name in sql/console/messages/list.sql
-    QString error = {};
-    bool isInvoicePrefix = false; // it was a word without a field
-};
-
-MessageFilter parseMessageFilter(const QString& text);
-FilterSyntax messageFilterSyntax();
+FilterSyntax messageSyntax();
 
 } // namespace tekil::ui::messages

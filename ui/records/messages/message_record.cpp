@@ -14,25 +14,22 @@ struct Text {
     Q_DECLARE_TR_FUNCTIONS(Messages)
 };
 
-enum Field : std::uint8_t { Id, Stage, Payment, Type, State, Tries, Next, Created, Error, Merchant, Invoice, Blocked };
-static_assert(Blocked + 1 == kMessageColumns);
-
 } // namespace
 
 Message messageFrom(const Row& row)
 {
-    return {.id = row.text(Id),
-            .stage = row.text(Stage),
-            .operationId = row.text(Payment),
-            .type = row.text(Type),
-            .merchant = row.text(Merchant),
-            .invoice = row.text(Invoice),
-            .isParked = row.text(State) == u"parked"_s,
-            .isBlocked = row.boolean(Blocked),
-            .attempts = row.int64(Tries),
-            .nextUs = row.int64(Next),
-            .createdUs = row.int64(Created),
-            .lastError = row.text(Error)};
+    return {.id = row.text("id"),
+            .stage = row.text("stage"),
+            .operationId = row.text("operation_id"),
+            .type = row.text("type"),
+            .merchant = row.text("merchant"),
+            .invoice = row.text("invoice_id"),
+            .isParked = row.text("state") == u"parked"_s,
+            .isBlocked = row.boolean("is_blocked"),
+            .attempts = row.int64("tries"),
+            .nextUs = row.int64("next_us"),
+            .createdUs = row.int64("created_us"),
+            .lastError = row.text("last_error")};
 }
 
 QString stageText(const QString& stage)

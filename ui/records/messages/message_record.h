@@ -21,8 +21,7 @@ struct Message {
     friend bool operator==(const Message&, const Message&) = default;
 };
 
-inline constexpr int kMessageColumns = 12;
-Message messageFrom(const Row& row); // the first kMessageColumns of list.sql and record.sql
+Message messageFrom(const Row& row); // of list.sql and record.sql
 
 QString stageText(const QString& stage);
 StateWord stateOf(const Message& message);

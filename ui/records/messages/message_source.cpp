@@ -11,55 +11,45 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-QVector<Column> columnsWith(const QString& timeTitle, int timeWidth)
+QVector<Column> messageColumns(MessageList list)
 {
-    return {{.id = u"state"_s,
-             .title = MessageSource::tr("Status"),
-             .kind = ColumnKind::State,
-             .width = 112,
-             .frozen = true,
-             .hideable = false},
-            {.id = u"stage"_s, .title = MessageSource::tr("Stage"), .width = 108, .hideable = false},
-            {.id = u"type"_s, .title = MessageSource::tr("Type"), .width = 144},
-            {.id = u"merchant"_s, .title = MessageSource::tr("Merchant"), .width = 88, .dropOrder = 2},
-            {.id = u"invoice"_s, .title = MessageSource::tr("Invoice"), .width = 148, .dropOrder = 3},
-            {.id = u"payment"_s, .title = MessageSource::tr("Payment"), .kind = ColumnKind::Id, .dropOrder = 5},
-            {.id = u"age"_s, .title = MessageSource::tr("Age"), .kind = ColumnKind::Age, .dropOrder = 4},
-            {.id = u"attempts"_s, .title = MessageSource::tr("Attempts"), .kind = ColumnKind::Number, .width = 76},
-            {.id = u"next"_s, .title = timeTitle, .width = timeWidth, .sortable = true},
-            {.id = u"error"_s, .title = MessageSource::tr("Last error"), .width = 150, .dropOrder = 1}};
+    using enum ColumnKind;
+    const QString time = list == MessageList::Parked ? MessageSource::tr("Parked at")
+                                                     : MessageSource::tr("Next attempt");
+    return {Column{u"state"_s, MessageSource::tr("Status"), State, 112}.pinned(),
+            Column{u"stage"_s, MessageSource::tr("Stage"), Text, 108}.required(),
+            Column{u"type"_s, MessageSource::tr("Type"), Text, 144},
+            Column{u"merchant"_s, MessageSource::tr("Merchant"), Text, 88}.dropped(2),
+            Column{u"invoice"_s, MessageSource::tr("Invoice"), Text, 148}.from("invoice_id").dropped(3),
+            Column{u"payment"_s, MessageSource::tr("Payment"), Id}.from("operation_id").dropped(5),
+            Column{u"age"_s, MessageSource::tr("Age"), Age}.from("created_us").dropped(4),
+            Column{u"attempts"_s, MessageSource::tr("Attempts"), Number, 76}.from("tries"),
+            Column{u"next"_s, time, Text, 168}.withSort(),
+            Column{u"error"_s, MessageSource::tr("Last error"), Text, 150}.dropped(1)};
 }
 
-ListQuery filtered(MessageList list, const MessageFilter& filter)
+ListQuery messageStatement(MessageList list)
 {
-    ListQuery query(sql::console::messages::list);
-    query.where(list == MessageList::Parked ? u"parked"_s : u"waiting"_s, {});
-    for (auto term = filter.terms.begin(); term != filter.terms.end(); ++term)
-        query.where(term.key() == u"invoice" && filter.isInvoicePrefix ? u"word"_s : term.key(),
-                    {{u':' + term.key(), term.value()}});
-    return query;
+    return ListQuery(sql::console::messages::list).where(list == MessageList::Parked ? u"parked"_s : u"waiting"_s, {});
 }
 
-QVariant orAbsent(const QString& text)
+Cells messageCells(const Row& row, std::int64_t nowUs)
 {
-    return text.isEmpty() ? QVariant() : text;
+    const Message message = messageFrom(row);
+    return {{"state", stateOf(message)},
+            {"stage", stageText(message.stage)},
+            {"next", message.isParked ? momentText(message.nextUs, nowUs) : nextAttemptText(message, nowUs)},
+            {"error", message.lastError.simplified()}};
 }
 
 } // namespace
 
-QVector<Column> parkedColumns()
-{
-    return columnsWith(MessageSource::tr("Parked at"), 148);
-}
-
-QVector<Column> waitingColumns()
-{
-    return columnsWith(MessageSource::tr("Next attempt"), 168);
-}
-
 Query retryableQuery(MessageList list, const QString& filter, int limit)
 {
-    ListQuery query = filtered(list, parseMessageFilter(filter));
+    ListQuery query = messageStatement(list);
+    const Filter terms = Filter::parse(messageSyntax(), filter, {});
+    TEKIL_CHECK(terms.error.isEmpty());
+    terms.applyTo(query);
     if (list == MessageList::Waiting)
         query.where(u"not_due"_s, {});
     return query.order(u"oldest"_s).value(u":limit"_s, limit).build();
@@ -67,21 +57,16 @@ Query retryableQuery(MessageList list, const QString& filter, int limit)
 
 void adjustMessageExport(TableExport& table)
 {
-    table.setColumn(u"next"_s, ColumnKind::Time, [](const Row& row) { return qint64{messageFrom(row).nextUs}; });
+    table.useField(u"next"_s, ColumnKind::Time, "next_us");
 }
 
-std::optional<QVector<Query>> MessageSource::queriesFor(const PageRequest& request) const
+MessageSource::MessageSource(Session* session, MessageList list)
+    : ListSource(session, {.statement = messageStatement(list),
+                           .columns = messageColumns(list),
+                           .cursor = {{u":cursor_us"_s, "next_us"}, {u":cursor_id"_s, "id"}},
+                           .cells = [session](const Row& row) { return messageCells(row, session->serverNowUs()); },
+                           .filter = messageSyntax()})
 {
-    const MessageFilter filter = parseMessageFilter(request.query.filter);
-    if (!filter.error.isEmpty())
-        return std::nullopt;
-    // Not ListSource::paged, which splits a cursor at every space: a rejected message's id can contain spaces.
-    ListQuery query = filtered(m_list, filter);
-    const Direction direction = directionOf(request);
-    if (!direction.after.isEmpty())
-        query.after(direction.after, {{u":cursor_us"_s, request.cursor.section(u' ', 0, 0).toLongLong()},
-                                      {u":cursor_id"_s, request.cursor.section(u' ', 1)}});
-    return QVector{query.order(direction.order).value(u":limit"_s, request.limit + 1).build()};
 }
 
 // A lower bound, which replaces the exact total of a list that has outgrown its page.
@@ -89,19 +74,6 @@ std::optional<RecordTotal> MessageSource::totalOf(const PageRequest& /*request*/
                                                   const Answer& /*answer*/) const
 {
     return RecordTotal{page.rows.size(), false};
-}
-
-RecordRow MessageSource::rowOf(const Row& row) const
-{
-    const Message message = messageFrom(row);
-    const std::int64_t nowUs = session()->serverNowUs();
-    return {message.id,
-            QString::number(message.nextUs) + u' ' + message.id,
-            {QVariant::fromValue(stateOf(message)), stageText(message.stage), orAbsent(message.type),
-             orAbsent(message.merchant), orAbsent(message.invoice), orAbsent(message.operationId),
-             qint64(message.createdUs), qint64(message.attempts),
-             message.isParked ? momentText(message.nextUs, nowUs) : nextAttemptText(message, nowUs),
-             orAbsent(message.lastError.simplified())}};
 }
 
 } // namespace tekil::ui::messages

@@ -168,7 +168,6 @@ void RecordSummary::setRecord(const PaymentRecord& record, std::int64_t nowUs)
     m_linksTitle->setText(tr("Related"));
     m_metadata->setPairs(record.metadata);
     m_notes->setNotes(record.notes);
-    m_customer->retranslate();
     m_customer->setRecord(record);
     m_customer->setVisible(record.isPayment());
     m_reservation->setReservation(record.reservation, record.currency, record.exponent, nowUs);

@@ -11,7 +11,8 @@ namespace tekil::ui::payments {
 
 using namespace Qt::Literals::StringLiterals;
 
-CustomerBlock::CustomerBlock(QWidget* parent) : QWidget(parent), m_title(new Label({}, Face::Body, QFont::Bold))
+CustomerBlock::CustomerBlock(QWidget* parent)
+    : QWidget(parent), m_title(new Label(tr("Message for the customer"), Face::Body, QFont::Bold))
 {
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, px(8), 0, px(8));
@@ -35,21 +36,15 @@ CustomerBlock::CustomerBlock(QWidget* parent) : QWidget(parent), m_title(new Lab
     }
     m_lines.front().language->setText(u"English"_s);
     m_lines.back().language->setText(u"Türkçe"_s);
-    retranslate();
+    setAccessibleName(m_title->text());
+    for (Line& line : m_lines)
+        line.copy->setIcon(Icon::Copy, tr("Copy the message in %1").arg(line.language->text()));
 }
 
 void CustomerBlock::setRecord(const PaymentRecord& record)
 {
     m_lines.front().sentence->setText(customerSentence(record, Language::English));
     m_lines.back().sentence->setText(customerSentence(record, Language::Turkish));
-}
-
-void CustomerBlock::retranslate()
-{
-    m_title->setText(tr("Message for the customer"));
-    setAccessibleName(m_title->text());
-    for (Line& line : m_lines)
-        line.copy->setIcon(Icon::Copy, tr("Copy the message in %1").arg(line.language->text()));
 }
 
 } // namespace tekil::ui::payments

@@ -15,7 +15,6 @@ class CustomerBlock : public QWidget {
 public:
     explicit CustomerBlock(QWidget* parent = nullptr);
     void setRecord(const PaymentRecord& record);
-    void retranslate();
 
 private:
     struct Line {

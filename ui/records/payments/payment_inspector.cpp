@@ -52,15 +52,15 @@ Label* blockTitle(const QString& text)
 PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
     : RecordPane(parent), m_session(session), m_header(new InspectorHeader),
       m_failure(new MessageBand(MessageBand::Kind::Failed)), m_pending(new MessageBand(MessageBand::Kind::Pending)),
-      m_showRequest(m_pending->addButton({}, Button::Weight::Quiet)), m_tabs(new CountTabs),
+      m_showRequest(m_pending->addButton(tr("Show"), Button::Weight::Quiet)), m_tabs(new CountTabs),
       m_pages(new QStackedWidget), m_summary(new RecordSummary(session->facts().role == u"support"_s)),
       m_requestColumn(new QVBoxLayout), m_history(new history::KeyHistoryView(*session)),
       m_identifiers(new Label({}, Face::Mono, QFont::Normal, Ink::Second)),
       m_acts(new RecordActions(session, m_record)), m_case(new MessageBand(MessageBand::Kind::Warning)),
       m_invoice(new MessageBand(MessageBand::Kind::Quiet)), m_result(new MessageBand(MessageBand::Kind::Quiet)),
-      m_openCase(m_case->addButton({}, Button::Weight::Quiet)),
-      m_openOther(m_invoice->addButton({}, Button::Weight::Quiet)), m_copyMessage(new Button({})),
-      m_expand(new Button({}))
+      m_openCase(m_case->addButton(tr("Open case"), Button::Weight::Quiet)),
+      m_openOther(m_invoice->addButton(tr("Open payment"), Button::Weight::Quiet)),
+      m_copyMessage(new Button(tr("Copy message"))), m_expand(new Button(tr("Full page")))
 {
     build();
     addKeys();
@@ -72,7 +72,12 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
     });
     connect(session, &Session::stateChanged, this, &PaymentInspector::onStateChanged);
     connectParts();
-    retranslate();
+    m_tabs->setTabText(Summary, tr("Summary"));
+    m_tabs->setTabText(RequestTab, tr("Request"));
+    m_tabs->setTabText(HistoryTab, tr("Key history"));
+    m_tabs->setAccessibleName(tr("Record tabs"));
+    setAccessibleName(tr("Details panel"));
+    m_result->hide();
     showNotice(tr("Nothing selected."), tr("Select one in the list, or search with Ctrl+K."));
     onStateChanged();
 }
@@ -396,34 +401,6 @@ void PaymentInspector::copySummary()
 {
     if (m_record)
         QGuiApplication::clipboard()->setText(ticketSummaryOf(*m_record));
-}
-
-void PaymentInspector::retranslate()
-{
-    m_tabs->setTabText(Summary, tr("Summary"));
-    m_tabs->setTabText(RequestTab, tr("Request"));
-    m_tabs->setTabText(HistoryTab, tr("Key history"));
-    m_tabs->setAccessibleName(tr("Record tabs"));
-    m_expand->setText(tr("Full page"));
-    m_openOther->setText(tr("Open payment"));
-    m_result->hide();
-    m_showRequest->setText(tr("Show"));
-    m_openCase->setText(tr("Open case"));
-    m_copyMessage->setText(tr("Copy message"));
-    setAccessibleName(tr("Details panel"));
-}
-
-void PaymentInspector::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    retranslate();
-    refresh(); // the links are worded as they are read
-    if (m_record)
-        return showRecord(*m_record);
-    showNotice(tr("Nothing selected."), tr("Select one in the list, or search with Ctrl+K."));
-    showLate();
 }
 
 // What has changed meanwhile.

@@ -43,7 +43,6 @@ public:
     MessageBand* pendingBand() const { return m_pending; }
 
 protected:
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
@@ -60,7 +59,6 @@ private:
     void addKeys();
     QString ageText() const;
     void copySummary();
-    void retranslate();
 
     Session* m_session;
     bool m_isFullPage = false;

@@ -11,9 +11,11 @@
 #include "ui/records/transfers/movement_text.h"
 #include "ui/toolkit/texts/decline_codes.h"
 #include "ui/toolkit/widgets/text/amount_reading.h"
+#include "ui/toolkit/widgets/text/code_text.h"
 #include "ui/toolkit/widgets/text/format.h"
 
 #include <QCoreApplication>
+#include <array>
 
 namespace tekil::ui::payments {
 
@@ -27,74 +29,53 @@ struct Words {
 
 QString sentence(const QString& code)
 {
-    if (code == u"no_answer"_s || code == u"timeout"_s)
-        return Words::tr("No response after the request was sent");
-    if (code == u"unreadable_answer"_s)
-        return Words::tr("The provider's response was not valid");
-    if (code == u"unknown_status"_s)
-        return Words::tr("The provider returned an unrecognized status or code");
-    if (code == u"unconfirmed"_s)
-        return Words::tr("Created at the provider, but not confirmed");
-    if (code == u"canceled"_s)
-        return Words::tr("Cancelled at the provider before any charge");
-    if (code == u"unauthorized"_s)
-        return Words::tr("The provider rejected the credentials");
-    if (code == u"rate_limited"_s)
-        return Words::tr("The provider's rate limit was exceeded");
-    if (code == u"signature_invalid"_s)
-        return Words::tr("The signature of the provider's response was not valid");
-    if (code == u"no_provider_reference"_s)
-        return Words::tr("The payment has no provider reference to refund");
-    if (code == u"amount_not_supported"_s)
-        return Words::tr("The provider cannot represent this amount");
+    static constexpr auto kCommonTexts = std::to_array<CodeText>({
+        {"no_answer", QT_TRANSLATE_NOOP("PaymentWords", "No response after the request was sent")},
+        {"timeout", QT_TRANSLATE_NOOP("PaymentWords", "No response after the request was sent")},
+        {"unreadable_answer", QT_TRANSLATE_NOOP("PaymentWords", "The provider's response was not valid")},
+        {"unknown_status", QT_TRANSLATE_NOOP("PaymentWords", "The provider returned an unrecognized status or code")},
+        {"unconfirmed", QT_TRANSLATE_NOOP("PaymentWords", "Created at the provider, but not confirmed")},
+        {"canceled", QT_TRANSLATE_NOOP("PaymentWords", "Cancelled at the provider before any charge")},
+        {"unauthorized", QT_TRANSLATE_NOOP("PaymentWords", "The provider rejected the credentials")},
+        {"rate_limited", QT_TRANSLATE_NOOP("PaymentWords", "The provider's rate limit was exceeded")},
+        {"signature_invalid",
+         QT_TRANSLATE_NOOP("PaymentWords", "The signature of the provider's response was not valid")},
+        {"no_provider_reference", QT_TRANSLATE_NOOP("PaymentWords", "The payment has no provider reference to refund")},
+        {"amount_not_supported", QT_TRANSLATE_NOOP("PaymentWords", "The provider cannot represent this amount")},
+    });
+    if (const auto text = textOfCode("PaymentWords", kCommonTexts, code))
+        return *text;
     if (code.startsWith(u"refused_"_s))
         return Words::tr("The provider rejected the request: %1").arg(code.section(u'_', 1));
-    if (code == u"amount_mismatch"_s)
-        return Words::tr("The provider reported a different amount");
-    if (code == u"other_operation"_s)
-        return Words::tr("The provider's response was for another operation");
-    if (code == u"pending"_s)
-        return Words::tr("Pending at the provider");
-    if (code == u"not_sent"_s)
-        return Words::tr("Could not be sent before the deadline");
-    if (code == u"send_deadline"_s)
-        return Words::tr("The send deadline has passed");
-    if (code == u"insufficient_funds"_s)
-        return Words::tr("Insufficient funds");
-    if (code == u"account_closed"_s)
-        return Words::tr("The account is closed");
-    if (code == u"declined"_s)
-        return Words::tr("Declined by the provider");
-    if (code == u"not_charged"_s)
-        return Words::tr("Confirmed as not charged");
-    if (code == u"refund_reversed"_s)
-        return Words::tr("The provider failed the refund after confirming it");
-    if (code == u"provider_refused"_s)
-        return Words::tr("The provider rejected the request as invalid");
-    if (code == u"not_refunded"_s)
-        return Words::tr("The provider did not make the refund");
-    if (code == u"posting_failed"_s)
-        return Words::tr("The provider's response could not be posted");
-    if (code == u"sender_lost"_s)
-        return Words::tr("The engine stopped before the response arrived");
-    if (code == u"inquiry_failed"_s)
-        return Words::tr("The status inquiry failed");
-    if (code == u"restored"_s)
-        return Words::tr("It may have been sent before the database was restored");
-    if (code == u"not_found"_s)
-        return Words::tr("Not found at the provider");
-    if (code == u"expired"_s)
-        return Words::tr("The checkout page or the authorization expired");
-    if (code == u"page_overdue"_s)
-        return Words::tr("The checkout page expired, and the provider reports no outcome");
-    if (code == u"hold_overdue"_s)
-        return Words::tr("The authorization expired, and the provider refuses to cancel it");
-    if (code == u"replayed_error"_s)
-        return Words::tr("The provider repeated its server error");
-    if (code == u"payment_in_progress"_s)
-        return Words::tr("The customer may still be paying");
-    if (code == u"cannot_be_booked"_s)
-        return Words::tr("The request could not be accepted after a restore");
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"amount_mismatch", QT_TRANSLATE_NOOP("PaymentWords", "The provider reported a different amount")},
+        {"other_operation", QT_TRANSLATE_NOOP("PaymentWords", "The provider's response was for another operation")},
+        {"pending", QT_TRANSLATE_NOOP("PaymentWords", "Pending at the provider")},
+        {"not_sent", QT_TRANSLATE_NOOP("PaymentWords", "Could not be sent before the deadline")},
+        {"send_deadline", QT_TRANSLATE_NOOP("PaymentWords", "The send deadline has passed")},
+        {"insufficient_funds", QT_TRANSLATE_NOOP("PaymentWords", "Insufficient funds")},
+        {"account_closed", QT_TRANSLATE_NOOP("PaymentWords", "The account is closed")},
+        {"declined", QT_TRANSLATE_NOOP("PaymentWords", "Declined by the provider")},
+        {"not_charged", QT_TRANSLATE_NOOP("PaymentWords", "Confirmed as not charged")},
+        {"refund_reversed", QT_TRANSLATE_NOOP("PaymentWords", "The provider failed the refund after confirming it")},
+        {"provider_refused", QT_TRANSLATE_NOOP("PaymentWords", "The provider rejected the request as invalid")},
+        {"not_refunded", QT_TRANSLATE_NOOP("PaymentWords", "The provider did not make the refund")},
+        {"posting_failed", QT_TRANSLATE_NOOP("PaymentWords", "The provider's response could not be posted")},
+        {"sender_lost", QT_TRANSLATE_NOOP("PaymentWords", "The engine stopped before the response arrived")},
+        {"inquiry_failed", QT_TRANSLATE_NOOP("PaymentWords", "The status inquiry failed")},
+        {"restored", QT_TRANSLATE_NOOP("PaymentWords", "It may have been sent before the database was restored")},
+        {"not_found", QT_TRANSLATE_NOOP("PaymentWords", "Not found at the provider")},
+        {"expired", QT_TRANSLATE_NOOP("PaymentWords", "The checkout page or the authorization expired")},
+        {"page_overdue",
+         QT_TRANSLATE_NOOP("PaymentWords", "The checkout page expired, and the provider reports no outcome")},
+        {"hold_overdue",
+         QT_TRANSLATE_NOOP("PaymentWords", "The authorization expired, and the provider refuses to cancel it")},
+        {"replayed_error", QT_TRANSLATE_NOOP("PaymentWords", "The provider repeated its server error")},
+        {"payment_in_progress", QT_TRANSLATE_NOOP("PaymentWords", "The customer may still be paying")},
+        {"cannot_be_booked", QT_TRANSLATE_NOOP("PaymentWords", "The request could not be accepted after a restore")},
+    });
+    if (const auto text = textOfCode("PaymentWords", kTexts, code))
+        return *text;
     return obstacleText(code);
 }
 
@@ -128,38 +109,6 @@ QString codeSentence(const QString& code)
     return httpSentence(code);
 }
 
-QString sentenceOf(const FilterProblem& problem)
-{
-    const QString at = Words::tr(" (character %1)").arg(problem.at);
-    const QString meant = problem.suggestion.isEmpty() ? QString()
-                                                       : Words::tr(" Did you mean %1?").arg(problem.suggestion);
-    switch (problem.kind) {
-    case FilterProblem::Kind::NotAField: return Words::tr("“%1” is not a field.").arg(problem.word) + meant + at;
-    case FilterProblem::Kind::NotAState: return Words::tr("“%1” is not a status.").arg(problem.word) + meant + at;
-    case FilterProblem::Kind::NotAnAmount:
-        return Words::tr("“%1” is not a valid amount. Use the format %2.")
-                   .arg(problem.word, typedAmount(100'050, 2, formatter().language()))
-               + meant + at;
-    case FilterProblem::Kind::NotADate:
-        return Words::tr("“%1” is not a valid date. Use today, yesterday or 2026-03-05.").arg(problem.word) + at;
-    case FilterProblem::Kind::NotAnAccount:
-        return Words::tr("“%1” is not an account number. Use 101 or 101..199.").arg(problem.word) + at;
-    case FilterProblem::Kind::NotAnId: return Words::tr("“%1” is not a complete ID.").arg(problem.word) + at;
-    case FilterProblem::Kind::NotACurrency:
-        return Words::tr("“%1” is not a currency. Use a code such as TRY.").arg(problem.word) + at;
-    case FilterProblem::Kind::NotAChoice:
-        return Words::tr("“%1” is not a value of this field. Use one of: %2.").arg(problem.word, problem.suggestion)
-               + at;
-    case FilterProblem::Kind::NotAValue:
-        return Words::tr("“%1” is not a value of this field.").arg(problem.word) + meant + at;
-    case FilterProblem::Kind::ReversedRange: return Words::tr("“%1” ends before it begins.").arg(problem.word) + at;
-    case FilterProblem::Kind::Twice: return Words::tr("“%1” repeats an earlier filter term.").arg(problem.word) + at;
-    case FilterProblem::Kind::ValueMissing: return Words::tr("“%1:” needs a value.").arg(problem.word) + at;
-    case FilterProblem::Kind::QuoteOpen: return Words::tr("A quotation mark is not closed.") + at;
-    }
-    return {};
-}
-
 QString reasonWords(const QString& code)
 {
     const QString words = codeSentence(code);
@@ -168,26 +117,21 @@ QString reasonWords(const QString& code)
 
 QString reasonInShort(const QString& code)
 {
-    if (code == u"no_answer"_s || code == u"timeout"_s)
-        return Words::tr("No response");
-    if (code == u"unreadable_answer"_s)
-        return Words::tr("Invalid response");
-    if (code == u"unknown_status"_s)
-        return Words::tr("Unrecognized status");
-    if (code == u"amount_mismatch"_s)
-        return Words::tr("Amount mismatch");
-    if (code == u"other_operation"_s)
-        return Words::tr("Operation mismatch");
-    if (code == u"pending"_s)
-        return Words::tr("Pending at provider");
-    if (code == u"sender_lost"_s)
-        return Words::tr("Engine stopped");
-    if (code == u"page_overdue"_s)
-        return Words::tr("Checkout overdue");
-    if (code == u"hold_overdue"_s)
-        return Words::tr("Authorization overdue");
-    if (code == u"posting_failed"_s)
-        return Words::tr("Posting failed");
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"no_answer", QT_TRANSLATE_NOOP("PaymentWords", "No response")},
+        {"timeout", QT_TRANSLATE_NOOP("PaymentWords", "No response")},
+        {"unreadable_answer", QT_TRANSLATE_NOOP("PaymentWords", "Invalid response")},
+        {"unknown_status", QT_TRANSLATE_NOOP("PaymentWords", "Unrecognized status")},
+        {"amount_mismatch", QT_TRANSLATE_NOOP("PaymentWords", "Amount mismatch")},
+        {"other_operation", QT_TRANSLATE_NOOP("PaymentWords", "Operation mismatch")},
+        {"pending", QT_TRANSLATE_NOOP("PaymentWords", "Pending at provider")},
+        {"sender_lost", QT_TRANSLATE_NOOP("PaymentWords", "Engine stopped")},
+        {"page_overdue", QT_TRANSLATE_NOOP("PaymentWords", "Checkout overdue")},
+        {"hold_overdue", QT_TRANSLATE_NOOP("PaymentWords", "Authorization overdue")},
+        {"posting_failed", QT_TRANSLATE_NOOP("PaymentWords", "Posting failed")},
+    });
+    if (const auto text = textOfCode("PaymentWords", kTexts, code))
+        return *text;
     return reasonWords(code);
 }
 

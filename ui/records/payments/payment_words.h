@@ -1,7 +1,6 @@
 // Codes become sentences here and nowhere else, in the reader's language.
 #pragma once
 
-#include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_record.h"
 #include "ui/toolkit/db/problem.h"
 #include "ui/toolkit/widgets/panels/entries_block.h"
@@ -11,8 +10,6 @@ namespace tekil::ui::payments {
 
 using ui::Problem;
 using ui::problemOf;
-
-QString sentenceOf(const FilterProblem& problem);
 
 QString codeSentence(const QString& code); // empty if the code is not known
 QString reasonWords(const QString& code); // why payments are unknown, of many at once

@@ -12,12 +12,17 @@ using namespace Qt::Literals::StringLiterals;
 
 PayoutDetail::PayoutDetail(Session* session)
     : RecordInspector(session), m_sentence(new Label({}, Face::Body)),
-      m_cameTitle(new Label({}, Face::Body, QFont::Bold)), m_came(new Label({}, Face::Second)), m_facts(new FactsList)
+      m_cameTitle(new Label(tr("Bank deposits"), Face::Body, QFont::Bold)), m_came(new Label({}, Face::Second)),
+      m_facts(new FactsList)
 {
     arrange(stacked({m_sentence, m_notes, m_facts, m_cameTitle, m_came}),
-            {u"suggestion"_s, u"import"_s, u"undo"_s, u"case"_s, u"file"_s});
+            {{u"suggestion"_s, tr("Compare with the deposit")},
+             {u"import"_s, tr("Import a statement…")},
+             {u"undo"_s, tr("Unmatch…")},
+             {u"case"_s, tr("Open case")},
+             {u"file"_s, tr("Open file")}});
     connect(session, &Session::stateChanged, this, &PayoutDetail::showActs);
-    retranslate();
+    showNotice(tr("No payout selected."), tr("Select one in the list."));
 }
 
 void PayoutDetail::received(const Answer& got)
@@ -90,27 +95,13 @@ void PayoutDetail::act(const QString& id)
     if (id == u"undo"_s)
         requestTakingBack(session(), *m_record, this, [this](const QString&) { refresh(); });
     else if (id == u"import"_s)
-        Q_EMIT listWanted(u"reconciliation"_s, u"import"_s);
+        Q_EMIT listWanted(u"import"_s, {});
     else if (id == u"suggestion"_s)
         Q_EMIT recordWanted(u"inbox"_s, u"suggestion/%1"_s.arg(m_record->suggestionId));
     else if (id == u"case"_s)
         Q_EMIT recordWanted(u"inbox"_s, u"case/%1"_s.arg(m_record->caseId));
     else
         Q_EMIT recordWanted(u"reconciliation"_s, u"file/%1"_s.arg(m_record->fileId));
-}
-
-void PayoutDetail::retranslate()
-{
-    m_cameTitle->setText(tr("Bank deposits"));
-    acts()->button(u"suggestion"_s)->setText(tr("Compare with the deposit"));
-    acts()->button(u"import"_s)->setText(tr("Import a statement…"));
-    acts()->button(u"undo"_s)->setText(tr("Unmatch…"));
-    acts()->button(u"case"_s)->setText(tr("Open case"));
-    acts()->button(u"file"_s)->setText(tr("Open file"));
-    if (m_record)
-        showRecord();
-    else if (recordId().isEmpty())
-        showNotice(tr("No payout selected."), tr("Select one in the list."));
 }
 
 } // namespace tekil::ui::reconciliation

@@ -24,7 +24,6 @@ private:
     void showRecord();
     void showActs();
     void act(const QString& id) override;
-    void retranslate() override;
 
     std::optional<PayoutRecord> m_record;
     Label *m_sentence, *m_cameTitle, *m_came;

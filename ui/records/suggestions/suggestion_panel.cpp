@@ -50,12 +50,12 @@ SuggestionPanel::SuggestionPanel(Session* session)
     column->addLayout(padded);
     column->addStretch(1);
     m_openRecord->setWeight(Button::Weight::Quiet);
-    arrange(scrolled(content), {u"accept"_s, u"refuse"_s, u"case"_s, u"file"_s});
+    arrange(scrolled(content), {{u"accept"_s, {}}, {u"refuse"_s, {}}, {u"case"_s, {}}, {u"file"_s, {}}});
     body()->insertWidget(body()->indexOf(acts()), m_result);
     m_result->hide();
     connect(m_openRecord, &Button::clicked, this, [this] { act(u"record"_s); });
     connect(session, &Session::stateChanged, this, &SuggestionPanel::showActions);
-    SuggestionPanel::retranslate();
+    showProposal();
 }
 
 QVector<Query> SuggestionPanel::queries() const
@@ -99,11 +99,11 @@ void SuggestionPanel::take(const Proposal& proposal, const std::optional<payment
         m_effects->preview(u"force_match"_s, proposal.objectId, proposal.evidence);
     else
         m_effects->clear();
-    retranslate();
+    showProposal();
     Q_EMIT changed();
 }
 
-void SuggestionPanel::retranslate()
+void SuggestionPanel::showProposal()
 {
     if (!m_proposal)
         return showNotice(tr("No suggestion selected."), tr("Select one in the list."));

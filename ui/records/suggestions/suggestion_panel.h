@@ -24,7 +24,7 @@ public:
 private:
     QVector<Query> queries() const override;
     void received(const Answer& answer) override;
-    void retranslate() override;
+    void showProposal();
     void act(const QString& id) override;
     void readPayment(const Proposal& proposal, const QVector<payments::DeskNote>& notes);
     void take(const Proposal& proposal, const std::optional<payments::PaymentRecord>& payment,

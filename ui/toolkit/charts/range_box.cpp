@@ -3,7 +3,6 @@
 #include "ui/toolkit/charts/range_dialog.h"
 #include "ui/toolkit/db/session.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 namespace tekil::ui::charts {
 
@@ -20,8 +19,8 @@ RangeBox::RangeBox(const Session* session, QWidget* parent) : QComboBox(parent),
 {
     setSizeAdjustPolicy(AdjustToContents);
     setMaxVisibleItems(12);
-    retranslate();
-    onLanguageChange(this, [this] { retranslate(); });
+    setAccessibleName(tr("Time range"));
+    fill();
     connect(this, &QComboBox::activated, this, &RangeBox::choose);
 }
 
@@ -34,13 +33,13 @@ void RangeBox::setSeconds(std::int64_t seconds)
 {
     m_seconds = seconds > 0 && findData(qint64(seconds)) >= 0 ? seconds : kHour;
     m_custom.reset();
-    retranslate();
+    fill();
 }
 
 void RangeBox::setCustom(TimeRange range)
 {
     m_custom = range;
-    retranslate();
+    fill();
 }
 
 void RangeBox::choose(int index)
@@ -52,7 +51,7 @@ void RangeBox::choose(int index)
         Q_EMIT chosen();
         return;
     }
-    retranslate(); // the present range stays until the dialog has another
+    fill(); // the present range stays until the dialog has another
     auto* dialog = new RangeDialog(range(), m_session->serverNowUs() / 1'000'000, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &RangeDialog::chosen, this, [this](TimeRange range) {
@@ -62,7 +61,7 @@ void RangeBox::choose(int index)
     dialog->open();
 }
 
-void RangeBox::retranslate()
+void RangeBox::fill()
 {
     QVector<std::pair<qint64, QString>> ranges{
         {300, tr("Last 5 minutes")},     {900, tr("Last 15 minutes")},    {kHour, tr("Last hour")},
@@ -75,7 +74,6 @@ void RangeBox::retranslate()
     for (const auto& [length, text] : std::as_const(ranges))
         addItem(text, length);
     setCurrentIndex(findData(m_custom ? kCustom : qint64(m_seconds)));
-    setAccessibleName(tr("Time range"));
 }
 
 QString rangeText(TimeRange range)

@@ -27,7 +27,7 @@ Q_SIGNALS:
 
 private:
     void choose(int index);
-    void retranslate();
+    void fill();
 
     const Session* m_session;
     std::int64_t m_seconds;

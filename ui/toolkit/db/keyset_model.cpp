@@ -150,13 +150,6 @@ void KeysetModel::applyRefresh(const Page& page, Job job)
         setHeld(rows.first(held));
 }
 
-void KeysetModel::relabel(const QVector<Column>& columns)
-{
-    TEKIL_CHECK(columns.size() == m_columns.size());
-    m_columns = columns;
-    Q_EMIT headerDataChanged(Qt::Horizontal, 0, static_cast<int>(m_columns.size()) - 1);
-}
-
 void KeysetModel::growHead()
 {
     if (m_failed || isAsking(Job::First) || !m_atHead)

@@ -92,9 +92,6 @@ public:
     bool hasFailed() const { return m_failed; }
     void readAgain(); // by hand: also what has failed
 
-    // The same columns in the words of another language: nothing is read for it, and nothing goes.
-    void relabel(const QVector<Column>& columns);
-
     // Rows known to have changed: those in the window are updated, the others ignored.
     void updateRows(const QVector<RecordRow>& rows);
 

@@ -1,6 +1,9 @@
 // Parses a list statement's file and puts the chosen fragments in place.
 #include "ui/toolkit/db/list_query.h"
 
+#include "sql_console.h"
+
+#include <QRegularExpression>
 #include <algorithm>
 
 namespace tekil::ui {
@@ -9,7 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr QStringView kFragmentMark = u"--@ ";
+constexpr QStringView kFragmentMark = u"--@ ", kSharedMark = u"--@ shared ";
 
 QString textOf(std::string_view view)
 {
@@ -36,24 +39,41 @@ ListQuery::ListQuery(const sql::Statement& source) : m_name(textOf(source.name))
     QString* into = &m_body;
     const QStringList lines = textOf(source.text).split(u'\n');
     for (const QString& line : lines) {
-        if (line.startsWith(kFragmentMark))
+        if (line.startsWith(kSharedMark))
+            m_shared = line.mid(kSharedMark.size()).split(u' ');
+        else if (line.startsWith(kFragmentMark))
             into = &m_fragments[line.mid(kFragmentMark.size()).simplified()];
         else if (!line.trimmed().startsWith(u"--"_s)) // the driver would look for values in comments too
             *into += line + u'\n';
     }
 }
 
+std::optional<QString> ListQuery::fragment(const QString& key) const
+{
+    static const ListQuery shared(sql::console::shared::filters);
+    static const QRegularExpression column(u"\\{\\{(\\w+)\\}\\}"_s);
+    if (m_fragments.contains(key))
+        return m_fragments.value(key);
+    if (m_shared.isEmpty() || !shared.m_fragments.contains(key))
+        return std::nullopt;
+    QString text = shared.m_fragments.value(key);
+    for (const QString& renamed : m_shared.mid(1))
+        text.replace(u"{{"_s + renamed.section(u'=', 0, 0) + u"}}"_s, renamed.section(u'=', 1));
+    return text.replace(column, m_shared.front() + u".\\1"_s);
+}
+
 bool ListQuery::has(const QString& slot, const QString& name) const
 {
-    return m_fragments.contains(slot + u' ' + name);
+    return fragment(slot + u' ' + name).has_value();
 }
 
 ListQuery& ListQuery::put(const QString& slot, const QString& name, QVector<std::pair<QString, QVariant>> values)
 {
     const QString key = slot + u' ' + name;
-    TEKIL_CHECK(m_fragments.contains(key) && !m_used.contains(key));
+    const std::optional<QString> text = fragment(key);
+    TEKIL_CHECK(text && !m_used.contains(key));
     m_used << key;
-    m_chosen[slot] << m_fragments.value(key).trimmed();
+    m_chosen[slot] << text->trimmed();
     // A fragment "hint NAME" goes with the fragment NAME of any slot.
     if (const QString hint = m_fragments.value(u"hint "_s + name); !hint.isEmpty())
         m_chosen[u"hint"_s] << hint.trimmed();

@@ -6,6 +6,7 @@
 //     limit :limit
 //     --@ where state
 //     and p.status = :state
+// Fragments that many lists share are in sql/console/shared/filters.sql.
 #pragma once
 
 #include "core/base/statement.h"
@@ -35,11 +36,13 @@ public:
     Query build() const;
 
 private:
+    std::optional<QString> fragment(const QString& key) const;
     ListQuery& put(const QString& slot, const QString& name, QVector<std::pair<QString, QVariant>> values);
 
     QString m_name;
     QString m_body;
     QMap<QString, QString> m_fragments; // "where state" → text
+    QStringList m_shared; // the alias for shared fragments, then each renamed column as name=expression
     QMap<QString, QStringList> m_chosen; // slot → fragment texts
     QStringList m_used;
     bool m_hasFilterValues = false; // of a filter or a cursor: the best plan then depends on them

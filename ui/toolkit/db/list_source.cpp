@@ -18,7 +18,8 @@ constexpr std::chrono::milliseconds kAskAgain{1'000};
 
 } // namespace
 
-ListSource::ListSource(Session* session, QObject* parent) : PageSource(parent), m_session(session)
+ListSource::ListSource(Session* session, ListDeclaration list, QObject* parent)
+    : PageSource(parent), m_session(session), m_list(std::move(list))
 {
     connect(session, &Session::stateChanged, this, &ListSource::resume);
 }
@@ -36,19 +37,54 @@ ListSource::Direction ListSource::directionOf(const PageRequest& request)
     return {};
 }
 
-Query ListSource::paged(ListQuery list, const PageRequest& request, const QStringList& cursorNames)
+// Only the last value of a cursor may contain spaces.
+Query ListSource::paged(ListQuery list, const PageRequest& request) const
 {
+    list.value(u":limit"_s, request.limit + 1);
+    if (m_list.cursor.isEmpty())
+        return list.build();
     const Direction direction = directionOf(request);
-    list.order(direction.order).value(u":limit"_s, request.limit + 1);
+    list.order(direction.order);
     if (direction.after.isEmpty())
         return list.build();
     QVector<std::pair<QString, QVariant>> values;
-    for (const QString& part : request.cursor.split(u' ')) {
-        bool isNumber = false;
-        const qlonglong number = part.toLongLong(&isNumber);
-        values.append({cursorNames.at(values.size()), isNumber ? QVariant(number) : QVariant(part)});
+    for (const auto& [parameter, field] : m_list.cursor) {
+        const qsizetype at = values.size();
+        values.append({parameter, request.cursor.section(u' ', at, at + 1 == m_list.cursor.size() ? -1 : at)});
     }
     return list.after(direction.after, values).build();
+}
+
+Filter ListSource::parsed(const QString& filter) const
+{
+    const QString terms = m_list.scopes.isEmpty() ? filter : filter.section(u' ', 1);
+    return m_list.filter ? Filter::parse(*m_list.filter, terms, {m_session->serverNowUs(), formatter().zone()})
+                         : Filter();
+}
+
+std::optional<ListQuery> ListSource::filtered(const QString& filter) const
+{
+    const Filter terms = parsed(filter);
+    if (!terms.error.isEmpty())
+        return std::nullopt;
+    ListQuery query = m_list.statement;
+    if (const QString scope = filter.section(u' ', 0, 0); !m_list.scopes.isEmpty() && query.has(u"where"_s, scope))
+        query.where(scope, {});
+    terms.applyTo(query);
+    return query;
+}
+
+std::optional<QVector<Query>> ListSource::queriesFor(const PageRequest& request) const
+{
+    std::optional<ListQuery> query = filtered(request.query.filter);
+    if (!query)
+        return std::nullopt;
+    if (m_list.bind)
+        m_list.bind(*query, request);
+    QVector<Query> queries{paged(*query, request)};
+    if (m_list.estimate && request.query.filter.isEmpty() && request.place == PageRequest::Place::Head)
+        queries << *m_list.estimate;
+    return queries;
 }
 
 std::optional<RecordTotal> ListSource::totalOf(const PageRequest& /*request*/, const Page& page,
@@ -68,6 +104,8 @@ std::optional<Query> ListSource::headQuery(const PageQuery& query) const
 void ListSource::request(const PageRequest& request)
 {
     Asked asked{request, 0};
+    if (m_list.cursor.isEmpty())
+        asked.request = {request.id, request.query, PageRequest::Place::Head, {}, KeysetModel::kWindowRows};
     if (m_session->state().reads() || m_session->state().kind == ConnectionState::Kind::Connecting)
         send(asked);
     m_asked.insert(request.id, asked);

@@ -1,9 +1,8 @@
-// Pages of a list statement for the keyset model: asks, parks what was lost with its connection, and asks again. What
-// is asked and what its rows mean is the room's.
+// Reads the pages of a declared list for the keyset model. A page lost with its connection is requested again.
 #pragma once
 
-#include "ui/toolkit/db/keyset_model.h"
-#include "ui/toolkit/db/list_query.h"
+#include "ui/toolkit/db/filter.h"
+#include "ui/toolkit/db/list_declaration.h"
 #include "ui/toolkit/db/session.h"
 
 namespace tekil::ui {
@@ -11,19 +10,23 @@ namespace tekil::ui {
 class ListSource : public PageSource {
     Q_OBJECT
 public:
-    explicit ListSource(Session* session, QObject* parent = nullptr);
+    ListSource(Session* session, ListDeclaration list, QObject* parent = nullptr);
+
+    const ListDeclaration& list() const { return m_list; }
+    // The statement with a scope and stored filter. Nothing if the filter is not valid now: a range that begins
+    // "today" can become reversed.
+    std::optional<ListQuery> filtered(const QString& filter) const;
+    Filter parsed(const QString& filter) const; // its terms after the scope
 
     void request(const PageRequest& request) override;
     void cancel(quint64 requestId) override;
 
+    // The list's own query first, for `limit` + 1 rows; nothing where the filter cannot be read.
+    virtual std::optional<QVector<Query>> queriesFor(const PageRequest& request) const;
     // For exports: the statement of the first page, whose ":limit" the caller may replace, and its rows as records.
     std::optional<Query> headQuery(const PageQuery& query) const;
     RecordRow recordFrom(const Row& row) const { return rowOf(row); }
 
-Q_SIGNALS:
-    void received(const tekil::ui::Answer& answer); // before its rows reach the model
-
-protected:
     // The way rows stand for a place: which fragment goes into the slot `after`, which order, and whether to turn them.
     struct Direction {
         QString after; // empty for the head
@@ -32,12 +35,14 @@ protected:
     };
     // Of statements with the fragments older, older_or_same, newer, newer_or_same and the orders newest and oldest.
     static Direction directionOf(const PageRequest& request);
-    // Adds order, limit and cursor. A row's cursor holds the values of `cursorNames`, separated by spaces.
-    static Query paged(ListQuery list, const PageRequest& request, const QStringList& cursorNames);
 
-    // The list's own query first, for `limit` + 1 rows; nothing where the filter cannot be read.
-    virtual std::optional<QVector<Query>> queriesFor(const PageRequest& request) const = 0;
-    virtual RecordRow rowOf(const Row& row) const = 0;
+Q_SIGNALS:
+    void received(const tekil::ui::Answer& answer); // before its rows reach the model
+
+protected:
+    Query paged(ListQuery list, const PageRequest& request) const; // adds order, limit and cursor
+
+    virtual RecordRow rowOf(const Row& row) const { return recordOf(row, m_list); }
     // By default an estimate, if there is a second query that returns one.
     virtual std::optional<RecordTotal> totalOf(const PageRequest& request, const Page& page,
                                                const Answer& answer) const;
@@ -55,6 +60,7 @@ private:
     void resume();
 
     Session* m_session;
+    const ListDeclaration m_list;
     QHash<quint64, Asked> m_asked;
 };
 

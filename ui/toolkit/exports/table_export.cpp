@@ -35,15 +35,9 @@ void TableExport::setColumn(const QString& id, ColumnKind kind, std::function<QV
     };
 }
 
-void TableExport::useField(const QString& id, ColumnKind kind, int field, const QString& columnTitle)
+void TableExport::useField(const QString& id, ColumnKind kind, Row::Place field, const QString& columnTitle)
 {
-    const bool isNumber = kind == ColumnKind::Time || kind == ColumnKind::Number;
-    const auto value = [field, isNumber](const Row& row) {
-        if (row.isNull(field))
-            return QVariant();
-        return isNumber ? QVariant(qint64{row.int64(field)}) : QVariant(row.text(field));
-    };
-    setColumn(id, kind, value, columnTitle);
+    setColumn(id, kind, [field, kind](const Row& row) { return cellOf(row, field, kind); }, columnTitle);
 }
 
 Query TableExport::limitedTo(std::optional<std::int64_t> rows) const
@@ -56,13 +50,13 @@ Query TableExport::limitedTo(std::optional<std::int64_t> rows) const
 }
 
 std::optional<TableExport> listExport(const QString& id, const QString& title, const ListSource& source,
-                                      const PageQuery& query, const QVector<Column>& columns)
+                                      const PageQuery& query)
 {
     const std::optional<Query> head = source.headQuery(query);
     if (!head)
         return std::nullopt;
     TableExport table{.subject = u"list "_s + id, .title = title, .filter = query.filter, .query = *head};
-    table.columns = QVector<Column>{{.id = u"#id"_s, .title = Text::tr("ID")}} + columns;
+    table.columns = QVector<Column>{{.id = u"#id"_s, .title = Text::tr("ID")}} + source.list().columns;
     for (Column& column : table.columns)
         if (column.kind == ColumnKind::Age)
             column.title = Text::tr("Since"); // an age is exported as the time at which it began

@@ -27,13 +27,13 @@ struct TableExport {
     void setColumn(const QString& id, ColumnKind kind, std::function<QVariant(const Row&)> value,
                    const QString& columnTitle = {});
     // The same with a field of the statement: a text, or a number for times and numbers.
-    void useField(const QString& id, ColumnKind kind, int field, const QString& columnTitle = {});
+    void useField(const QString& id, ColumnKind kind, Row::Place field, const QString& columnTitle = {});
     Query limitedTo(std::optional<std::int64_t> rows) const;
 };
 
 // All columns of a list, hidden or not, after the record's id. Empty if the filter is invalid. `source` must outlive
 // it.
 std::optional<TableExport> listExport(const QString& id, const QString& title, const ListSource& source,
-                                      const PageQuery& query, const QVector<Column>& columns);
+                                      const PageQuery& query);
 
 } // namespace tekil::ui

@@ -1,5 +1,6 @@
 #include "ui/toolkit/lists/cell_filter.h"
 
+#include "ui/toolkit/db/filter.h"
 #include "ui/toolkit/widgets/text/day.h"
 #include "ui/toolkit/widgets/text/format.h"
 
@@ -28,22 +29,14 @@ QString termOfCell(const FilterSyntax& syntax, const Column& column, const QVari
 {
     if (!value.isValid())
         return {};
-    QString field = column.id, text = cellValue(column, value);
-    if (text.isEmpty() || text.contains(u'"') || text.startsWith(u"•••"_s))
+    const QString text = cellValue(column, value);
+    const FilterField* field = syntax.field(column.id);
+    if (const auto titled = std::ranges::find(syntax.fields, column.title, &FilterField::label);
+        !field && !column.title.isEmpty() && titled != syntax.fields.end())
+        field = &*titled;
+    if (!field || text.isEmpty() || text.startsWith(u"•••"_s))
         return {};
-    const QStringList offered = syntax.completions();
-    for (const FilterControl& control : syntax.controls ? syntax.controls() : QVector<FilterControl>()) {
-        if (control.field != column.id && (control.label != column.title || offered.contains(column.id + u':')))
-            continue;
-        field = control.field;
-        const auto choice = std::ranges::find(control.choices, text, &std::pair<QString, QString>::second);
-        if (choice != control.choices.end())
-            text = choice->first;
-    }
-    if (!offered.contains(field + u':'))
-        return {};
-    const ParsedFilter parsed = syntax.parse(syntax.display(quotedTerm(field + u':', text)), nowUs);
-    return parsed.error.isEmpty() ? parsed.filter : QString();
+    return Filter::parse(syntax, quotedTerm(field->name + u':', text), {nowUs, formatter().zone()}).text;
 }
 
 QString withTerm(const QString& filter, const QString& term)

@@ -1,7 +1,7 @@
 // Turns a cell into a term of its list's filter, for "Filter by this value".
 #pragma once
 
-#include "ui/toolkit/lists/filter_syntax.h"
+#include "ui/toolkit/db/filter_syntax.h"
 #include "ui/toolkit/widgets/tables/record_model.h"
 
 namespace tekil::ui {

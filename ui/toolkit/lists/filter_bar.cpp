@@ -1,19 +1,34 @@
 #include "ui/toolkit/lists/filter_bar.h"
 
+#include "ui/toolkit/db/filter.h"
 #include "ui/toolkit/lists/filter_panel.h"
 #include "ui/toolkit/widgets/inputs/term_completer.h"
 #include "ui/toolkit/widgets/tables/record_table.h"
 
 namespace tekil::ui {
 
+namespace {
+
+QString displayed(const QString& filter)
+{
+    return filterFor(filter, formatter().language());
+}
+
+} // namespace
+
 FilterBar::FilterBar(Session* session, const QString& listId, FilterSyntax syntax, RecordTable* table)
-    : m_session(session), m_listId(listId), m_syntax(syntax), m_field(new Field(Field::Kind::Filter, {})),
-      m_panelButton(new Button({})), m_row(new QHBoxLayout)
+    : m_session(session), m_listId(listId), m_syntax(std::move(syntax)), m_field(new Field(Field::Kind::Filter, {})),
+      m_panelButton(new Button(tr("Filters"))), m_row(new QHBoxLayout)
 {
     m_views = new ViewsButton(listId, session->facts().login, [this, table] {
         return SavedView{{}, m_filter, table->sortColumn(), table->sortOrder(), table->chosenColumns()};
     });
-    m_views->setPresets(syntax.presets);
+    m_views->setPresets(m_syntax.presets);
+    m_field->setAccessibleName(tr("Filter"));
+    m_field->setPlaceholderText(m_syntax.hint);
+    QStringList fields = m_syntax.completions();
+    fields.removeIf([](const QString& offer) { return !offer.endsWith(u':'); });
+    m_field->setToolTip(fields.join(u' '));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(px(16), px(6), px(16), px(10));
     column->setSpacing(px(2));
@@ -24,19 +39,21 @@ FilterBar::FilterBar(Session* session, const QString& listId, FilterSyntax synta
     column->addLayout(m_row);
     m_panelButton->setCheckable(true);
     m_panelButton->setLineIcon(Icon::ChevronDown);
-    if (!syntax.controls)
+    if (controlsOf(m_syntax).isEmpty())
         m_panelButton->hide();
     connect(m_panelButton, &Button::toggled, this, &FilterBar::showPanel);
     column->addWidget(new FieldError(m_field));
-    parse(syntax.display(keptFilter(listId, session->facts().login)));
+    parse(displayed(keptFilter(listId, session->facts().login)));
+    m_field->setText(displayed(m_filter));
     m_field->setError({}); // a stored filter that is no longer valid is dropped
 
-    connect(new TermCompleter(m_field, syntax.completions), &TermCompleter::completed, m_field, &Field::settled);
+    connect(new TermCompleter(m_field, [this] { return m_syntax.completions(); }), &TermCompleter::completed, m_field,
+            &Field::settled);
     connect(m_field, &Field::settled, this, &FilterBar::choose);
     connect(m_views, &ViewsButton::chosen, this, [this, table](const SavedView& view) {
         applyColumns(*table, view);
         table->setSort(view.sortColumn, view.order);
-        m_field->setText(m_syntax.display(view.filter));
+        m_field->setText(displayed(view.filter));
         parse(m_field->text());
         keep();
         Q_EMIT chosen();
@@ -61,14 +78,13 @@ void FilterBar::reject(const QString& previous, const QString& reason)
     Q_EMIT chosen();
 }
 
-// The controls are made at each opening, in the language of that moment.
 void FilterBar::showPanel(bool isShown)
 {
     delete std::exchange(m_panel, nullptr);
     m_panelButton->setLineIcon(isShown ? Icon::ChevronUp : Icon::ChevronDown);
     if (!isShown)
         return;
-    m_panel = new FilterPanel(m_session, m_syntax.controls());
+    m_panel = new FilterPanel(m_session, controlsOf(m_syntax));
     layout()->addWidget(m_panel);
     updatePanel();
     connect(m_panel, &FilterPanel::edited, this, [this](const QString& text) {
@@ -80,12 +96,12 @@ void FilterBar::showPanel(bool isShown)
 void FilterBar::updatePanel()
 {
     if (m_panel)
-        m_panel->setText(m_syntax.display(m_syntax.expand(m_filter)));
+        m_panel->setText(displayed(m_filter));
 }
 
 void FilterBar::showFiltered(const QString& filter)
 {
-    m_field->setText(m_syntax.display(filter));
+    m_field->setText(displayed(filter));
     m_views->setChosen({});
     if (parse(m_field->text()))
         Q_EMIT chosen();
@@ -97,24 +113,15 @@ void FilterBar::clear()
     keep();
 }
 
-void FilterBar::retranslate()
-{
-    m_field->setAccessibleName(tr("Filter"));
-    if (m_field->error().isEmpty())
-        m_field->setText(m_syntax.display(m_filter));
-    m_panelButton->setText(tr("Filters"));
-    if (m_panel)
-        showPanel(true);
-}
-
 bool FilterBar::parse(const QString& typed)
 {
-    const ParsedFilter result = m_syntax.parse(typed.simplified(), m_session->serverNowUs());
+    const Filter result = Filter::parse(m_syntax, typed.simplified(),
+                                        {m_session->serverNowUs(), formatter().zone(), formatter().language()});
     m_field->setError(result.error);
     Q_EMIT parsed();
     if (!result.error.isEmpty())
         return false;
-    const bool isNew = std::exchange(m_filter, result.filter) != result.filter;
+    const bool isNew = std::exchange(m_filter, result.text) != result.text;
     updatePanel();
     return isNew;
 }

@@ -1,8 +1,8 @@
 // A list's filter field, its controls and its views. The last typed filter is restored at the operator's next sign-in.
 #pragma once
 
+#include "ui/toolkit/db/filter_syntax.h"
 #include "ui/toolkit/db/session.h"
-#include "ui/toolkit/lists/filter_syntax.h"
 #include "ui/toolkit/lists/saved_views.h"
 #include "ui/toolkit/widgets/inputs/field.h"
 
@@ -20,10 +20,10 @@ public:
     QString filter() const { return m_filter; } // the last valid one
     void showFiltered(const QString& filter); // not restored at the next sign-in
     void clear();
-    void retranslate();
     // The database could not run filter(): returns to `previous`, and leaves the text in the field with the reason.
     void reject(const QString& previous, const QString& reason);
 
+    const FilterSyntax& syntax() const { return m_syntax; }
     Field* field() const { return m_field; }
     ViewsButton* views() const { return m_views; }
     Button* panelButton() const { return m_panelButton; } // hidden if the syntax has no controls

@@ -25,12 +25,17 @@ struct FoundTerm {
 FoundTerm findTerm(const QStringList& terms, const FilterControl& control)
 {
     for (qsizetype i = 0; i < terms.size(); ++i) {
-        const QString term = QString(terms.at(i)).remove(u'"');
+        const QString term = unquoted(terms.at(i));
         for (const QString& sign : control.signs) // ">=" is listed before ">"
-            if (term.startsWith(control.field + sign, Qt::CaseInsensitive))
-                return {i, sign, term.mid(control.field.size() + sign.size())};
+            if (term.startsWith(control.field.name + sign, Qt::CaseInsensitive))
+                return {i, sign, term.mid(control.field.name.size() + sign.size())};
     }
     return {};
+}
+
+bool listsNames(const FilterField& field)
+{
+    return field.type == FilterField::Type::Name || field.type == FilterField::Type::Currency;
 }
 
 QString signSymbol(const QString& sign)
@@ -48,6 +53,19 @@ void showText(QLineEdit* field, const QString& text)
 
 } // namespace
 
+QVector<FilterControl> controlsOf(const FilterSyntax& syntax)
+{
+    QVector<FilterControl> controls;
+    for (const FilterField& field : syntax.fields) {
+        if (field.type == FilterField::Type::Amount)
+            controls << FilterControl{field, field.label, {u">="_s, u">"_s, u":"_s}}
+                     << FilterControl{field, FilterPanel::tr("Maximum amount"), {u"<="_s, u"<"_s}};
+        else if (!field.label.isEmpty())
+            controls << FilterControl{field, field.label};
+    }
+    return controls;
+}
+
 FilterPanel::FilterPanel(Session* session, const QVector<FilterControl>& controls)
     : m_session(session), m_grid(new QGridLayout(this))
 {
@@ -61,7 +79,8 @@ FilterPanel::FilterPanel(Session* session, const QVector<FilterControl>& control
 
 void FilterPanel::addEditor(const FilterControl& control)
 {
-    using Kind = FilterControl::Kind;
+    using Type = FilterField::Type;
+    const Type type = control.field.type;
     Editor editor{control};
     const auto changed = [this, index = m_editors.size()] { apply(m_editors.at(index)); };
     if (control.signs.size() > 1) {
@@ -71,19 +90,18 @@ void FilterPanel::addEditor(const FilterControl& control)
             editor.sign->addItem(signSymbol(sign), sign);
         connect(editor.sign, &QComboBox::activated, this, changed);
     }
-    if (control.kind == Kind::Choice || control.kind == Kind::Name) {
+    if (!control.field.choices.isEmpty() || listsNames(control.field)) {
         editor.box = new ChoiceBox;
-        for (const auto& [value, label] : control.choices)
-            editor.box->addItem(label, value);
+        for (const FilterChoice& choice : control.field.choices)
+            editor.box->addItem(choice.label, choice.code);
         connect(editor.box, &QComboBox::activated, this, changed);
         addCell(control.label, editor.box);
     } else {
-        editor.first = control.kind == Kind::Text ? new QLineEdit : new DayField;
+        editor.first = type == Type::Period || type == Type::From || type == Type::Until ? new DayField : new QLineEdit;
         connect(editor.first, &QLineEdit::editingFinished, this, changed);
-        addCell(control.kind == Kind::Period ? tr("%1 from").arg(control.label) : control.label, editor.first,
-                editor.sign);
+        addCell(type == Type::Period ? tr("%1 from").arg(control.label) : control.label, editor.first, editor.sign);
     }
-    if (control.kind == Kind::Period) {
+    if (type == Type::Period) {
         editor.last = new DayField;
         connect(editor.last, &QLineEdit::editingFinished, this, changed);
         addCell(tr("%1 to").arg(control.label), editor.last);
@@ -152,7 +170,7 @@ void FilterPanel::apply(const Editor& editor)
     const FoundTerm old = findTerm(m_terms, editor.control);
     if (value == old.value && (value.isEmpty() || sign == old.sign))
         return;
-    const QString term = quotedTerm(editor.control.field + sign, value);
+    const QString term = quotedTerm(editor.control.field.name + sign, value);
     if (old.index < 0)
         m_terms << term;
     else if (value.isEmpty())
@@ -178,8 +196,8 @@ void FilterPanel::showEvent(QShowEvent* event)
     QWidget::showEvent(event);
     m_session->ask(Lane::Inspector, {ChoiceBox::namesQuery()}, this, [this](const Answer& answer) {
         for (const Editor& editor : std::as_const(m_editors))
-            if (!answer.failed() && editor.control.kind == FilterControl::Kind::Name)
-                editor.box->addNames(answer.rows.front(), editor.control.field);
+            if (!answer.failed() && listsNames(editor.control.field))
+                editor.box->addNames(answer.rows.front(), editor.control.field.name);
     });
 }
 

@@ -1,7 +1,7 @@
 // The point-and-click controls of a typed filter. Each edits one term, and leaves the others as they were typed.
 #pragma once
 
-#include "ui/toolkit/lists/filter_syntax.h"
+#include "ui/toolkit/db/filter_syntax.h"
 
 #include <QWidget>
 
@@ -13,6 +13,15 @@ namespace tekil::ui {
 
 class ChoiceBox;
 class Session;
+
+// Edits the term that begins with `field` and one of `signs`.
+struct FilterControl {
+    FilterField field;
+    QString label;
+    QStringList signs = {QStringLiteral(":")};
+};
+
+QVector<FilterControl> controlsOf(const FilterSyntax& syntax);
 
 class FilterPanel : public QWidget {
     Q_OBJECT

@@ -32,7 +32,7 @@ bool isTooSoon(const Session& session, const KeysetModel& model, std::int64_t la
 
 ListPage::ListPage(Session* session, ListSpec spec)
     : m_session(session), m_spec(std::move(spec)), m_header(this),
-      m_model(new KeysetModel(m_spec.columns(), m_spec.source, this)), m_table(new RecordTable({})),
+      m_model(new KeysetModel(list().columns, m_spec.source, this)), m_table(new RecordTable({})),
       m_result(new MessageBand(MessageBand::Kind::Quiet)), m_actions(new ActionBar)
 {
     m_spec.source->setParent(this);
@@ -59,7 +59,10 @@ ListPage::~ListPage()
 
 void ListPage::start()
 {
-    updateTexts();
+    m_header.title->setText(word());
+    m_table->mainView()->setAccessibleName(word());
+    m_table->setEmptyText(emptyText());
+    updateState();
     if (m_spec.reading != ListSpec::Reading::FromFirstShow)
         requery();
 }
@@ -97,15 +100,15 @@ void ListPage::buildTable()
 
 void ListPage::buildLayout()
 {
-    QWidget* list = this;
+    QWidget* side = this;
     if (m_spec.listWidth > 0) {
-        list = new QWidget;
-        list->setMinimumWidth(px(320));
-        list->setMaximumWidth(px(720));
+        side = new QWidget;
+        side->setMinimumWidth(px(320));
+        side->setMaximumWidth(px(720));
         m_splitter = new QSplitter;
         m_splitter->setHandleWidth(1);
         m_splitter->setChildrenCollapsible(false);
-        m_splitter->addWidget(list);
+        m_splitter->addWidget(side);
         m_splitter->addWidget(m_spec.detail);
         m_splitter->setStretchFactor(1, 1);
         const QString setting = m_spec.id + u"/width"_s;
@@ -120,7 +123,7 @@ void ListPage::buildLayout()
         whole->addWidget(m_splitter, 1);
         m_header.columns->hide();
     }
-    m_column = new QVBoxLayout(list);
+    m_column = new QVBoxLayout(side);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     if (!m_header.widget->parent())
@@ -131,22 +134,23 @@ void ListPage::buildLayout()
     m_column->addWidget(m_actions);
     m_result->hide();
     m_actions->setHidden(m_spec.actions.isEmpty());
-    for (const QString& action : m_spec.actions)
-        m_actions->add(action, {});
+    for (const auto& [action, label] : m_spec.actions)
+        m_actions->add(action, label);
 }
 
 void ListPage::buildFilters()
 {
-    if (!m_spec.scopes.isEmpty()) {
-        m_scopes = new ScopeChips(m_spec.scopes);
+    if (!list().scopes.isEmpty()) {
+        m_scopes = new ScopeChips(list().scopes);
+        m_scopes->setAccessibleName(tr("Rows to show"));
         m_column->addWidget(m_scopes);
         connect(m_scopes, &ScopeChips::scopeChosen, this, [this](const QString& scope) {
             showFiltered(m_filterBar ? QString(scope + u' ' + m_filterBar->filter()) : scope);
         });
     }
-    if (!m_spec.syntax)
+    if (!list().filter)
         return;
-    m_filterBar = new FilterBar(m_session, m_spec.id, *m_spec.syntax, m_table);
+    m_filterBar = new FilterBar(m_session, m_spec.id, *list().filter, m_table);
     m_column->addWidget(m_filterBar);
     m_filterBar->row()->insertWidget(m_filterBar->row()->indexOf(filterField()) + 1, m_table->newRowsButton());
     connect(m_filterBar, &FilterBar::chosen, this, &ListPage::requery);
@@ -195,9 +199,9 @@ void ListPage::connectDetail()
 
 QString ListPage::termOf(int row, int column) const
 {
-    if (!m_spec.syntax)
+    if (!list().filter)
         return {};
-    return termOfCell(*m_spec.syntax, m_model->columns().at(column), m_model->raw(row, column),
+    return termOfCell(*list().filter, m_model->columns().at(column), m_model->raw(row, column),
                       m_session->serverNowUs());
 }
 
@@ -243,7 +247,7 @@ void ListPage::showFiltered(const QString& filter)
 {
     const QString scope = filter.section(u' ', 0, 0);
     if (m_scopes)
-        m_scopes->choose(m_spec.scopes.contains(scope) ? scope : m_spec.scopes.front());
+        m_scopes->choose(m_scopes->chip(scope) ? scope : list().scopes.front().first);
     if (m_filterBar)
         m_filterBar->showFiltered(m_scopes ? filter.section(u' ', 1) : filter);
     if (m_scopes)
@@ -286,12 +290,12 @@ void ListPage::showColumnsBelow(const QWidget* anchor)
 
 void ListPage::exportList()
 {
-    std::optional<TableExport> list = listExport(id(), word(), *m_spec.source, m_model->query(), m_spec.columns());
-    if (!list || (m_filterBar && !filterField()->error().isEmpty()))
+    std::optional<TableExport> rows = listExport(id(), word(), *m_spec.source, m_model->query());
+    if (!rows || (m_filterBar && !filterField()->error().isEmpty()))
         return focusFilter();
     if (m_spec.adjustExport)
-        m_spec.adjustExport(*list);
-    exportCsv(this, *m_session, *list);
+        m_spec.adjustExport(*rows);
+    exportCsv(this, *m_session, *rows);
 }
 
 void ListPage::open(const QString& recordId)
@@ -444,28 +448,6 @@ void ListPage::updateState()
     }
     updateActions();
     Q_EMIT statusChanged();
-}
-
-void ListPage::updateTexts()
-{
-    m_header.retranslate(word());
-    m_table->mainView()->setAccessibleName(word());
-    m_table->setEmptyText(emptyText());
-    if (m_filterBar)
-        m_filterBar->retranslate();
-    retranslate();
-    updateState();
-}
-
-void ListPage::changeEvent(QEvent* event)
-{
-    DeskPage::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    m_model->relabel(m_spec.columns());
-    if (m_started)
-        m_model->refresh(); // some cells hold translated text
-    updateTexts();
 }
 
 void ListPage::showEvent(QShowEvent* event)

@@ -21,14 +21,11 @@ struct ListSpec {
     enum class Reading : std::uint8_t { FromFirstShow, FromSignIn, OnWorkChanges };
 
     QString id; // of the page, and of its stored columns and views
-    QVector<Column> (*columns)();
     ListSource* source; // the page takes ownership
     DetailView* detail; // likewise
     QString sortColumn = {};
     Qt::SortOrder order = Qt::DescendingOrder;
-    std::optional<FilterSyntax> syntax = {}; // a filter field with saved views
-    QStringList scopes = {}; // fixed filters; the first is the default. filter() has the scope before the typed terms
-    QStringList actions = {}; // buttons below the table
+    QVector<std::pair<QString, QString>> actions = {}; // each button below the table: its id and label
     QStringList hiddenColumns = {}; // until the operator chooses
     bool selectsMany = false;
     int listWidth = 0; // if set, the detail view takes the rest of the page instead of the window's inspector
@@ -82,7 +79,6 @@ protected:
     virtual QString countText(std::int64_t count, bool isExact) const; // for the status line
     virtual QString subtitle() const { return {}; }
     virtual QString matchText() const { return {}; } // at the end of the filter field
-    virtual void retranslate() {}
 
     virtual void requery(); // the filter or the order has changed
     virtual void refreshRows() { m_model->readAgain(); } // the database may have changed
@@ -104,10 +100,10 @@ protected:
 
     Session* session() const { return m_session; }
     const ListSpec& spec() const { return m_spec; }
+    const ListDeclaration& list() const { return m_spec.source->list(); }
     QVBoxLayout* column() const { return m_column; } // header, filter, table, result, actions
     QSplitter* splitter() const { return m_splitter; }
 
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
@@ -119,7 +115,6 @@ private:
     void showInspector(bool shown);
     void addShortcut(const QString& key, const std::function<void()>& handler);
     void refreshIfShown();
-    void updateTexts();
     void updateState();
     QString staleText() const;
     bool isSending() const;

@@ -25,7 +25,7 @@ protected:
 
 PageHeader::PageHeader(DeskPage* page)
     : widget(new HeaderRow), row(new QHBoxLayout(widget)), title(new PageTitle), subtitle(title->makeSubtitle()),
-      columns(new Button({})), exportButton(new Button({}))
+      columns(new Button(DeskPage::tr("Columns"))), exportButton(new Button(DeskPage::tr("Export")))
 {
     row->setContentsMargins(px(16), px(12), px(16), px(8));
     row->setSpacing(px(8));
@@ -37,18 +37,12 @@ PageHeader::PageHeader(DeskPage* page)
     row->addWidget(exportButton);
     columns->setLineIcon(Icon::Columns);
     row->addWidget(columns);
+    for (Button* button : {exportButton, columns}) {
+        button->setAccessibleName(button->text());
+        button->setToolTip(button->text());
+    }
     static_cast<HeaderRow*>(widget)->header = this;
     QObject::connect(columns, &Button::clicked, page, &DeskPage::showColumns);
-}
-
-void PageHeader::retranslate(const QString& pageTitle) const
-{
-    title->setText(pageTitle);
-    exportButton->setAccessibleName(DeskPage::tr("Export"));
-    columns->setAccessibleName(DeskPage::tr("Columns"));
-    for (Button* button : {exportButton, columns})
-        button->setToolTip(button->accessibleName());
-    static_cast<HeaderRow*>(widget)->fit();
 }
 
 } // namespace tekil::ui

@@ -9,7 +9,6 @@ namespace tekil::ui {
 
 struct PageHeader {
     explicit PageHeader(DeskPage* page);
-    void retranslate(const QString& pageTitle) const;
 
     QWidget* widget; // for the page to place
     QHBoxLayout* row;

@@ -2,7 +2,6 @@
 
 #include "ui/toolkit/db/problem.h"
 #include "ui/toolkit/texts/act_words.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 namespace tekil::ui {
 
@@ -12,7 +11,6 @@ RecordInspector::RecordInspector(Session* session) : m_session(session)
         if (isVisible())
             refresh();
     });
-    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void RecordInspector::open(const QString& id)

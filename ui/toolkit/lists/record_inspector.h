@@ -18,7 +18,6 @@ public:
 protected:
     virtual QVector<Query> queries() const = 0;
     virtual void received(const Answer& answer) = 0;
-    virtual void retranslate() = 0;
 
     Session* session() const { return m_session; }
     // Why the operator cannot make a request about this record now; otherwise empty.

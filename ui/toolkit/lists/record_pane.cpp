@@ -30,17 +30,17 @@ RecordPane::RecordPane(QWidget* parent)
     m_body->hide();
 }
 
-void RecordPane::arrange(QWidget* content, const QStringList& actions)
+void RecordPane::arrange(QWidget* content, const QVector<std::pair<QString, QString>>& actions)
 {
     m_column->addWidget(m_head = new InspectorHeader(false));
     m_column->addWidget(m_pending = new MessageBand(MessageBand::Kind::Pending));
     m_column->addWidget(content, 1);
     m_column->addWidget(m_acts = new ActionBar);
-    m_toRequest = m_pending->addButton({}, Button::Weight::Quiet);
+    m_toRequest = m_pending->addButton(tr("Show request"), Button::Weight::Quiet);
     m_pending->hide();
     m_acts->setHidden(actions.isEmpty());
-    for (const QString& action : actions)
-        m_acts->add(action, {});
+    for (const auto& [action, label] : actions)
+        m_acts->add(action, label);
     connect(m_head, &InspectorHeader::closeRequested, this, &DetailView::closeRequested);
     connect(m_acts, &ActionBar::triggered, this, &RecordPane::act);
     connect(m_toRequest, &Button::clicked, this,
@@ -67,7 +67,6 @@ QWidget* RecordPane::stacked(std::initializer_list<QWidget*> blocks)
 void RecordPane::showPending(const QString& sentence, const QString& detail, const QString& requestId)
 {
     m_requestId = requestId;
-    m_toRequest->setText(tr("Show request"));
     m_toRequest->setHidden(requestId.isEmpty());
     m_pending->setText(sentence, detail);
     m_pending->setHidden(sentence.isEmpty());

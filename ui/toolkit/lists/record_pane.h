@@ -21,8 +21,8 @@ public:
     MessageBand* pendingBand() const { return m_pending; }
 
 protected:
-    // The usual body: a head, a band for a pending request, `content`, and a button for each of `actions`.
-    void arrange(QWidget* content, const QStringList& actions = {});
+    // The usual body: a head, a band for a pending request, `content`, and a button for each action's id and label.
+    void arrange(QWidget* content, const QVector<std::pair<QString, QString>>& actions = {});
     static QWidget* stacked(std::initializer_list<QWidget*> blocks); // scrolls; its labels wrap and can be selected
     InspectorHeader* head() const { return m_head; }
     // An empty sentence hides the band.

@@ -2,7 +2,6 @@
 
 #include "ui/toolkit/widgets/tables/record_table.h"
 #include "ui/toolkit/widgets/text/figures.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QLineEdit>
 #include <QMenu>
@@ -89,7 +88,6 @@ ViewsButton::ViewsButton(const QString& page, const QString& person, std::functi
 {
     connect(m_menu, &QMenu::aboutToShow, this, &ViewsButton::fill);
     setMenu(m_menu);
-    onLanguageChange(this, [this] { setChosen(m_chosen); });
 }
 
 void ViewsButton::setChosen(const QString& name)
@@ -113,7 +111,7 @@ void ViewsButton::fill()
     const QVector<SavedView> all = savedViews(m_page, m_person);
     QVector<SavedView> offered = all;
     const SavedView shown = m_shown();
-    for (const PresetView& preset : m_presets ? m_presets() : QVector<PresetView>())
+    for (const PresetView& preset : std::as_const(m_presets))
         offered << SavedView{preset.name, preset.filter, shown.sortColumn, shown.order, shown.columns + preset.columns};
     for (const SavedView& view : std::as_const(offered))
         connect(m_menu->addAction(QString(view.name).replace(u'&', u"&&"_s)), &QAction::triggered, this, [this, view] {

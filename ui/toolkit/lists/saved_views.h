@@ -2,7 +2,7 @@
 // for each person.
 #pragma once
 
-#include "ui/toolkit/lists/filter_syntax.h"
+#include "ui/toolkit/db/filter_syntax.h"
 #include "ui/toolkit/widgets/inputs/controls.h"
 
 #include <QStringList>
@@ -40,7 +40,7 @@ public:
                 QWidget* parent = nullptr);
     QMenu* viewsMenu() const { return m_menu; }
     QLineEdit* nameField() const { return m_name; } // null until the menu was opened
-    void setPresets(QVector<PresetView> (*presets)()) { m_presets = presets; } // the views that everybody has
+    void setPresets(const QVector<PresetView>& presets) { m_presets = presets; } // the views that everybody has
     void setChosen(const QString& name); // the view that is shown; empty: none
     QSize minimumSizeHint() const override; // a narrow list shortens the name
 
@@ -52,7 +52,7 @@ private:
 
     QString m_page, m_person, m_chosen;
     std::function<SavedView()> m_shown;
-    QVector<PresetView> (*m_presets)() = nullptr;
+    QVector<PresetView> m_presets;
     QMenu* m_menu;
     QLineEdit* m_name = nullptr;
 };

@@ -9,18 +9,20 @@
 
 namespace tekil::ui {
 
-ScopeChips::ScopeChips(const QStringList& ids, QWidget* parent) : QWidget(parent), m_ids(ids)
+ScopeChips::ScopeChips(const QVector<std::pair<QString, QString>>& scopes)
 {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(px(16), px(10), px(16), px(10));
     row->setSpacing(px(6));
     auto* only = new QButtonGroup(this);
-    for (const QString& id : ids) {
-        auto* chip = new Chip({});
+    for (const auto& [id, label] : scopes) {
+        auto* chip = new Chip(label);
+        m_ids << id;
+        m_labels << label;
         only->addButton(chip);
         row->addWidget(chip);
         m_chips << chip;
-        connect(chip, &Chip::clicked, this, [this, id] {
+        connect(chip, &Chip::clicked, this, [this, id = id] {
             if (m_chosen == id)
                 return;
             m_chosen = id;
@@ -28,7 +30,7 @@ ScopeChips::ScopeChips(const QStringList& ids, QWidget* parent) : QWidget(parent
         });
     }
     row->addStretch(1);
-    choose(ids.front());
+    choose(m_ids.front());
 }
 
 Chip* ScopeChips::chip(const QString& id) const
@@ -42,6 +44,11 @@ void ScopeChips::setWord(const QString& id, const QString& word, int count)
     Chip* chip = this->chip(id);
     chip->setText(count < 0 ? word : word + QChar(u' ') + formatter().count(count));
     chip->updateGeometry();
+}
+
+void ScopeChips::setCount(const QString& id, int count)
+{
+    setWord(id, m_labels.at(m_ids.indexOf(id)), count);
 }
 
 void ScopeChips::choose(const QString& id)

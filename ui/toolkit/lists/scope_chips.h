@@ -12,8 +12,9 @@ class Chip;
 class ScopeChips : public QWidget {
     Q_OBJECT
 public:
-    explicit ScopeChips(const QStringList& ids, QWidget* parent = nullptr);
+    explicit ScopeChips(const QVector<std::pair<QString, QString>>& scopes); // each id and its label
     void setWord(const QString& id, const QString& word, int count = -1); // -1: no count
+    void setCount(const QString& id, int count); // after its first label
     void choose(const QString& id); // one that there is not clears the choice; says nothing
     QString chosen() const { return m_chosen; }
     Chip* chip(const QString& id) const;
@@ -22,7 +23,7 @@ Q_SIGNALS:
     void scopeChosen(const QString& id);
 
 private:
-    QStringList m_ids;
+    QStringList m_ids, m_labels;
     QVector<Chip*> m_chips;
     QString m_chosen;
 };

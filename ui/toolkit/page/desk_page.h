@@ -37,8 +37,6 @@ struct News {
     QString id; // of the record, for DeskPage::open
     MessageBand::Kind kind = MessageBand::Kind::Quiet;
     QString sentence, whatToDo;
-    std::function<QStringList()> translate
-        = {}; // both texts in the current language; without it, a change drops the news
 };
 
 // What would become of files that are held over the window.
@@ -67,6 +65,7 @@ public:
     virtual QString id() const = 0;
     virtual QString word() const = 0; // in the rail, or on its tab
     virtual Icon icon() const { return Icon::None; }
+    virtual bool hasTab() const { return true; } // false: its tab shows only while it is open; see badgeChanged
 
     virtual QWidget* inspector() { return nullptr; } // the window owns it; null: the page has the whole width
     bool showsInspector() const { return m_showsInspector; } // the last inspectorWanted(); false at first

@@ -41,10 +41,10 @@ void PageTitle::showTabs(const QVector<DeskPage*>& pages, qsizetype own, bool wi
     for (int tab = 0; tab < pages.size(); ++tab) {
         const DeskPage* page = pages.at(tab);
         const int count = withBadges && page->badge() > 0 ? page->badge() : -1;
-        if (m_tabs->tabText(tab) == page->word() && m_tabs->tabData(tab) == count)
-            continue;
-        m_tabs->setTabText(tab, page->word());
-        m_tabs->setCount(tab, count);
+        if (const bool isShown = tab == own || page->hasTab(); m_tabs->isTabVisible(tab) != isShown)
+            m_tabs->setShown(tab, isShown);
+        if (m_tabs->tabData(tab) != count)
+            m_tabs->setCount(tab, count);
     }
 }
 

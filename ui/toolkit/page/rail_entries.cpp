@@ -18,21 +18,21 @@ struct EntrySpec {
     Icon icon = Icon::None;
 };
 
-constexpr std::array kEntries{EntrySpec{0, u"overview", u"support operations finance auditor admin"},
-                              EntrySpec{1, u"inbox", u"operations finance"},
-                              EntrySpec{1, u"unknown", u"operations finance"},
-                              EntrySpec{1, u"approvals", u"operations finance admin"},
-                              EntrySpec{2, u"payments refunds transfers withdrawals disputes",
-                                        u"support operations finance auditor",
-                                        QT_TRANSLATE_NOOP("RailEntries", "Transactions"), Icon::Payments},
-                              EntrySpec{2, u"customers", u"support operations"},
-                              EntrySpec{2, u"accounts", u"support operations finance auditor"},
-                              EntrySpec{3, u"reconciliation days reports insights", u"operations finance auditor",
-                                        QT_TRANSLATE_NOOP("RailEntries", "Books"), Icon::Reconciliation},
-                              EntrySpec{3, u"metrics engines messages", u"operations admin",
-                                        QT_TRANSLATE_NOOP("RailEntries", "Metrics"), Icon::Metrics},
-                              EntrySpec{4, u"setup", u"admin"},
-                              EntrySpec{4, u"audit", u"auditor admin"}};
+constexpr std::array kEntries{
+    EntrySpec{0, u"overview", u"support operations finance auditor admin"},
+    EntrySpec{1, u"inbox", u"operations finance"},
+    EntrySpec{1, u"unknown", u"operations finance"},
+    EntrySpec{1, u"approvals", u"operations finance admin"},
+    EntrySpec{2, u"payments refunds transfers withdrawals disputes", u"support operations finance auditor",
+              QT_TRANSLATE_NOOP("RailEntries", "Transactions"), Icon::Payments},
+    EntrySpec{2, u"customers", u"support operations"},
+    EntrySpec{2, u"accounts", u"support operations finance auditor admin"},
+    EntrySpec{3, u"reconciliation payouts clearing days reports insights profiles import",
+              u"operations finance auditor", QT_TRANSLATE_NOOP("RailEntries", "Books"), Icon::Reconciliation},
+    EntrySpec{3, u"metrics alarms engines messages", u"operations admin", QT_TRANSLATE_NOOP("RailEntries", "Metrics"),
+              Icon::Metrics},
+    EntrySpec{4, u"setup providers settings", u"admin", QT_TRANSLATE_NOOP("RailEntries", "Setup"), Icon::Setup},
+    EntrySpec{4, u"audit", u"auditor admin"}};
 
 RailEntry entryOf(const QVector<DeskPage*>& pages)
 {
@@ -83,18 +83,25 @@ bool sharesRailEntry(const QString& pageId)
 
 QString firstPageOf(const QString& role)
 {
-    return role == u"operations" ? u"unknown"_s
-           : role == u"finance"  ? u"approvals"_s
-           : role == u"support"  ? u"customers"_s
-           : role == u"admin"    ? u"setup"_s
-           : role == u"auditor"  ? u"audit"_s
-                                 : u"overview"_s;
+    return role == u"operations" || role == u"finance" ? u"inbox"_s
+           : role == u"support"                        ? u"customers"_s
+           : role == u"admin"                          ? u"setup"_s
+           : role == u"auditor"                        ? u"audit"_s
+                                                       : u"overview"_s;
 }
 
-QString pageOfRecord(const QString& pageId, const QString& recordId)
+std::pair<QString, QString> placeOfRecord(const QString& pageId, const QString& recordId)
 {
-    const bool isInInbox = recordId.startsWith(u"case/") || recordId.startsWith(u"proposal/");
-    return pageId == u"reconciliation" && isInInbox ? u"inbox"_s : pageId;
+    static const QHash<QString, QString> lists{{u"reconciliation file"_s, u"reconciliation"_s},
+                                               {u"reconciliation payout"_s, u"payouts"_s},
+                                               {u"reconciliation profile"_s, u"profiles"_s},
+                                               {u"setup merchant"_s, u"setup"_s},
+                                               {u"setup provider"_s, u"providers"_s}};
+    const QString kind = recordId.contains(u'/') ? recordId.section(u'/', 0, 0) : QString();
+    if (pageId == u"reconciliation" && (kind == u"case" || kind == u"proposal"))
+        return {u"inbox"_s, recordId};
+    const QString list = lists.value(pageId + u' ' + kind);
+    return list.isEmpty() ? std::pair(pageId, recordId) : std::pair(list, recordId.section(u'/', 1));
 }
 
 std::pair<QString, QString> placeOfList(const QString& pageId, const QString& filter)

@@ -17,7 +17,8 @@ bool sharesRailEntry(const QString& pageId);
 QString firstPageOf(const QString& role);
 
 // Cases, suggestions and parked messages are in the inbox, whichever page a link or an alarm names.
-QString pageOfRecord(const QString& pageId, const QString& recordId);
+// A link to "reconciliation" or "setup" names its kind of record, such as "payout/ID", which decides the tab.
+std::pair<QString, QString> placeOfRecord(const QString& pageId, const QString& recordId);
 std::pair<QString, QString> placeOfList(const QString& pageId, const QString& filter); // the page and its filter
 
 } // namespace tekil::ui

@@ -5,6 +5,7 @@
 #include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/texts/installation_alarms.h"
 #include "ui/toolkit/texts/setup_fields.h"
+#include "ui/toolkit/widgets/text/code_text.h"
 #include "ui/toolkit/widgets/text/format.h"
 #include "ui/toolkit/widgets/text/metric_text.h"
 #include "ui/toolkit/widgets/text/moment.h"
@@ -12,6 +13,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <array>
 
 namespace tekil::ui {
 
@@ -78,34 +80,38 @@ QString withdrawalAlarmTitle(const QString& subject, int items)
 
 QString refusalCause(const QString& cause)
 {
-    if (cause == u"disabled"_s)
-        return Words::tr("the provider is disabled");
-    if (cause == u"credentials"_s)
-        return Words::tr("an engine cannot use its credentials");
-    if (cause == u"unauthorized"_s)
-        return Words::tr("it rejects authentication");
-    if (cause == u"forbidden"_s)
-        return Words::tr("the API key lacks a permission");
-    if (cause == u"rejected"_s)
-        return Words::tr("it rejects every payment as invalid");
-    if (cause == u"rate_limited"_s)
-        return Words::tr("its rate limit is reached");
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"disabled", QT_TRANSLATE_NOOP("Alarms", "the provider is disabled")},
+        {"credentials", QT_TRANSLATE_NOOP("Alarms", "an engine cannot use its credentials")},
+        {"unauthorized", QT_TRANSLATE_NOOP("Alarms", "it rejects authentication")},
+        {"forbidden", QT_TRANSLATE_NOOP("Alarms", "the API key lacks a permission")},
+        {"rejected", QT_TRANSLATE_NOOP("Alarms", "it rejects every payment as invalid")},
+        {"rate_limited", QT_TRANSLATE_NOOP("Alarms", "its rate limit is reached")},
+    });
+    if (const auto text = textOfCode("Alarms", kTexts, cause))
+        return *text;
     return cause == u"busy"_s ? Words::tr("too many payments are in flight") : Words::tr("it is not responding");
 }
 
 QString refusalNextStep(const QString& cause)
 {
-    if (cause == u"disabled"_s)
-        return Words::tr("Enable the provider in Setup, or move its merchants to another one.");
-    if (cause == u"credentials"_s)
-        return Words::tr("Check the engine's log and its secrets key, or replace the provider's secret in Setup.");
-    if (cause == u"unauthorized"_s || cause == u"forbidden"_s)
-        return Words::tr("Check your access with the provider.");
-    if (cause == u"rejected"_s)
-        return Words::tr(
-            "Read the provider's error in a Failed payment's attempts, and check your account's settings there.");
-    if (cause == u"rate_limited"_s)
-        return Words::tr("Request a higher limit from the provider, then raise its rate in Setup.");
+    static constexpr auto kTexts = std::to_array<CodeText>({
+        {"disabled",
+         QT_TRANSLATE_NOOP("Alarms", "Enable the provider in Setup, or move its merchants to another one.")},
+        {"credentials",
+         QT_TRANSLATE_NOOP("Alarms",
+                           "Check the engine's log and its secrets key, or replace the provider's secret in Setup.")},
+        {"unauthorized", QT_TRANSLATE_NOOP("Alarms", "Check your access with the provider.")},
+        {"forbidden", QT_TRANSLATE_NOOP("Alarms", "Check your access with the provider.")},
+        {"rejected",
+         QT_TRANSLATE_NOOP(
+             "Alarms",
+             "Read the provider's error in a Failed payment's attempts, and check your account's settings there.")},
+        {"rate_limited",
+         QT_TRANSLATE_NOOP("Alarms", "Request a higher limit from the provider, then raise its rate in Setup.")},
+    });
+    if (const auto text = textOfCode("Alarms", kTexts, cause))
+        return *text;
     return cause == u"busy"_s ? Words::tr("Check the provider's latency in Metrics, or add an engine.")
                               : Words::tr("Check the network and contact the provider.");
 }
@@ -405,15 +411,15 @@ AlarmPlace placeOf(const Alarm& alarm)
     if (alarm.kind == u"provider"_s)
         return {u"unknown"_s, u"provider:"_s + alarm.subject};
     if (alarm.kind == u"notification_failing"_s)
-        return {u"setup"_s, u"tab:channel"_s};
+        return {u"settings"_s, u"kind:channel"_s};
     if (alarm.kind == u"payout_late"_s)
         return {u"inbox"_s, u"kind:payout provider:"_s + alarm.subject};
     if (alarm.kind == u"unsettled_withdrawal"_s)
-        return {u"reconciliation"_s, u"tab:clearing"_s};
+        return {u"clearing"_s, {}};
     if (alarm.kind == u"fetch_rejected"_s || alarm.kind == u"posting_failing"_s)
-        return {u"reconciliation"_s, u"tab:files"_s};
+        return {u"reconciliation"_s, {}};
     if (alarm.kind == u"fetch_failing"_s || (alarm.kind == u"provider_refusing"_s && alarm.cause == u"disabled"_s))
-        return {u"setup"_s, u"provider:"_s + alarm.subject};
+        return {u"providers"_s, u"provider:"_s + alarm.subject};
     if (alarm.kind == u"provider_refusing"_s || alarm.kind == u"clock"_s || alarm.kind == u"secrets_key"_s)
         return {u"engines"_s, {}};
     if (alarm.kind == u"parked_messages"_s)

@@ -17,8 +17,7 @@ struct AlarmText {
 
 constexpr AlarmText kAlarmTexts[] = {
     {"doubtful_grant", nullptr, QT_TRANSLATE_NOOP("Alarms", "%1 can debit another merchant's account"),
-     QT_TRANSLATE_NOOP("Alarms", "Revoke the access in Setup, or grant it again to confirm it."), "setup",
-     "tab:merchant"},
+     QT_TRANSLATE_NOOP("Alarms", "Revoke the access in Setup, or grant it again to confirm it."), "setup", ""},
     {"outgoing_paused", nullptr, QT_TRANSLATE_NOOP("Alarms", "Withdrawals and refunds are paused after a restore"),
      QT_TRANSLATE_NOOP("Alarms", "Compare them with the providers' records. An admin can then resume them."),
      "transfers"},

@@ -138,7 +138,7 @@ private Q_SLOTS:
             void cancel(quint64) override {}
             QVector<RecordRow> rows;
         } source;
-        KeysetModel model(requestColumns(), &source);
+        KeysetModel model({{u"request"_s, {}}}, &source);
         const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
         int version = 0;
         for (const QString& ids : {u"abcd"_s, u"dcba"_s, u"bxd"_s, u""_s, u"aebxcd"_s, u"xbca"_s, u"xbca"_s}) {
@@ -150,7 +150,7 @@ private Q_SLOTS:
                 head.kind = u"reverse_payment"_s;
                 head.version = ++version;
                 heads << head;
-                source.rows << requestRow(head, {}, version);
+                source.rows << RecordRow{head.id, {}, {QString::number(version), QVariant::fromValue(head)}};
             }
             model.refresh();
             model.setNow(version);
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QVERIFY(!inspector(maker)->acts()->button(u"reverse_payment"_s)->isEnabled());
 
         MainWindow* checker = signIn(u"finance1"_s);
-        QCOMPARE(checker->page()->id(), u"approvals"_s);
+        checker->showPage(u"approvals"_s);
         choosesRequest(checker, id);
         RequestDetail* detail = approvals(checker)->detail();
         QCOMPARE(detail->sentence(),

@@ -328,9 +328,10 @@ private Q_SLOTS:
         QVERIFY2(page()->filterField()->error().startsWith(u"“color” is not a field"_s),
                  qPrintable(page()->filterField()->error()));
         typeInto(page()->filterField(), u"kind:bank"_s);
-        QCOMPARE(page()->filterField()->error(), u"“bank” is not an account kind. Use customer, merchant or system."_s);
+        QCOMPARE(page()->filterField()->error(),
+                 u"“bank” is not a value of this field. Use one of: customer, merchant, system. (character 6)"_s);
         typeInto(page()->filterField(), u"try eur"_s);
-        QCOMPARE(page()->filterField()->error(), u"“eur” repeats an earlier filter term."_s);
+        QCOMPARE(page()->filterField()->error(), u"“eur” repeats an earlier filter term. (character 5)"_s);
         // What can be written is offered: first the field, then its values.
         page()->filterField()->clear();
         QAbstractItemView* offers = page()->filterField()->completer()->popup();
@@ -629,7 +630,7 @@ private Q_SLOTS:
                 ListQuery accounts(sql::console::ledger::accounts);
                 accounts.value(u":limit"_s, 201).order(order);
                 if (!after.isEmpty())
-                    accounts.after(after, {{u":cursor"_s, 3000}});
+                    accounts.after(after, {{u":cursor_id"_s, 3000}});
                 const QStringList list = scansOf(accounts.build());
                 QVERIFY2(list.contains(u"Index Scan account account_pkey"_s), qPrintable(list.join(u'|')));
                 QVERIFY2(!list.contains(u"Sort  "_s) && !list.contains(u"Seq Scan account "_s),

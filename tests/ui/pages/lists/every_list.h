@@ -3,20 +3,17 @@
 
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
-#include "ui/toolkit/lists/tabbed_page.h"
+#include "ui/toolkit/lists/list_page.h"
 
 namespace tekil::test {
 
 struct PlacedList {
-    ui::DeskPage* page; // of the window
-    ui::ListPage* list; // that page, or one of its tabs
-    int tab = -1;
+    ui::DeskPage* page;
+    ui::ListPage* list; // the same
 
     void show(ui::MainWindow* window) const
     {
         window->showPage(page->id());
-        if (tab >= 0)
-            static_cast<ui::TabbedPage*>(page)->tabs()->setCurrentIndex(tab);
         settle();
     }
 };
@@ -29,12 +26,6 @@ inline QVector<PlacedList> listsOf(const ui::MainWindow* window, const QStringLi
             continue;
         if (auto* list = qobject_cast<ui::ListPage*>(page))
             lists << PlacedList{page, list};
-        auto* tabbed = qobject_cast<ui::TabbedPage*>(page);
-        for (int tab = 0; tabbed && tab < tabbed->tabs()->QTabBar::count(); ++tab) {
-            tabbed->tabs()->setCurrentIndex(tab);
-            if (auto* list = qobject_cast<ui::ListPage*>(tabbed->current()))
-                lists << PlacedList{page, list, tab};
-        }
     }
     return lists;
 }

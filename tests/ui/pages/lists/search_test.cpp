@@ -75,7 +75,8 @@ private Q_SLOTS:
             setLanguage(language);
             for (const RailEntry& entry : entries())
                 for (const DeskPage* page : entry.pages)
-                    names.append({page->id(), page->word()});
+                    if (!page->takesFiles()) // the import has no page until there is a file
+                        names.append({page->id(), page->word()});
         }
         QVERIFY(names.size() >= 30);
         for (const Language language : {Language::Turkish, Language::English}) {
@@ -89,8 +90,7 @@ private Q_SLOTS:
         typeInto(m_window->topBar()->findBox()->field(), u"gun sonu"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_window->page()->id(), u"days"_s, kWait);
         typeInto(m_window->topBar()->findBox()->field(), u"providers"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_window->page()->id(), u"setup"_s, kWait);
-        QCOMPARE(static_cast<TabbedPage*>(m_window->page())->current()->id(), u"setup-provider"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->page()->id(), u"providers"_s, kWait);
     }
 
     void everyListFindsTheTextOfItsRows()

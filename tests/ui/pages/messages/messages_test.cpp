@@ -161,7 +161,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(column(u"stage"_s), QStringList{u"Webhook"_s}, kWait);
         for (const QString& wrong : {u"state:x"_s, u"stage:"_s, u"stage:x"_s, u"type:x"_s, u"payment:1"_s, u"\"a"_s,
                                      u"stage:queue stage:outbox"_s})
-            QVERIFY2(!parseMessageFilter(wrong).error.isEmpty(), qPrintable(wrong));
+            QVERIFY2(!Filter::parse(messageSyntax(), wrong, {}).error.isEmpty(), qPrintable(wrong));
     }
 
     void theDetailShowsThePayloadAsTextAndLeadsToThePayment()

@@ -43,7 +43,7 @@ class FilterCostTest : public QObject {
               "metadata:none,id:019cbdae-17be-7d51-84cb-d30304861d00,merchant:merchant1 state:failed,"
               "merchant:merchant3 state:failed,provider:provider1 state:failed,currency:USD state:completed,"
               "merchant:merchant21 currency:JPY provider:provider2,state:canceled currency:USD"_s.split(u',');
-        for (const QString& offer : filterOffers())
+        for (const QString& offer : paymentSyntax().completions())
             if (!offer.endsWith(u':'))
                 all << offer;
         return all;
@@ -52,10 +52,10 @@ class FilterCostTest : public QObject {
     static Query page(const QString& filter, bool isNewestFirst, int rows, const Row* after = nullptr)
     {
         ListQuery list(sql::console::payments::list);
-        const auto parsed = PaymentFilter::parse(filter, {QDateTime::currentMSecsSinceEpoch() * 1000});
-        if (!std::holds_alternative<PaymentFilter>(parsed))
+        const Filter parsed = Filter::parse(paymentSyntax(), filter, {QDateTime::currentMSecsSinceEpoch() * 1000});
+        if (!parsed.error.isEmpty())
             qFatal("%s is no filter", qPrintable(filter));
-        std::get<PaymentFilter>(parsed).applyTo(list);
+        parsed.applyTo(list);
         if (after != nullptr)
             list.after(isNewestFirst ? u"older"_s : u"newer"_s,
                        {{u":cursor_us"_s, qint64(after->int64(5))}, {u":cursor_id"_s, after->text(0)}});
@@ -138,7 +138,7 @@ private Q_SLOTS:
     void everyOfferedFieldIsTried()
     {
         const QStringList all = filters();
-        for (const QString& offer : filterOffers())
+        for (const QString& offer : paymentSyntax().completions())
             QVERIFY2(std::ranges::any_of(all, [&](const QString& filter) { return filter.startsWith(offer); }),
                      qPrintable(offer));
     }

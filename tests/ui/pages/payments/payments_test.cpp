@@ -368,10 +368,9 @@ private Q_SLOTS:
     {
         for (const Language language : {Language::Turkish, Language::English}) {
             applyAppearance(language);
-            for (const QString& offer : filterOffers())
+            for (const QString& offer : paymentSyntax().completions())
                 if (!offer.endsWith(u':'))
-                    QVERIFY2(std::holds_alternative<PaymentFilter>(
-                                 PaymentFilter::parse(offer, {0, QTimeZone::utc(), language})),
+                    QVERIFY2(Filter::parse(paymentSyntax(), offer, {0, QTimeZone::utc(), language}).error.isEmpty(),
                              qPrintable(offer));
         }
     }
@@ -386,7 +385,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 1, kWait);
         QCOMPARE(cell(0, u"invoice"_s), u"2"_s);
         type(u"state:unkown"_s);
-        QCOMPARE(page()->filterField()->error(), u"“unkown” is not a status. Did you mean unknown? (character 7)"_s);
+        QCOMPARE(page()->filterField()->error(),
+                 u"“unkown” is not a value of this field. Did you mean unknown? (character 7)"_s);
         QCOMPARE(page()->model()->rowCount(), 1);
         shootScreens(*m_window, u"filter-error"_s);
         type(
@@ -551,9 +551,7 @@ private Q_SLOTS:
         QVERIFY(!isCurrent(page()));
         QVERIFY(band()->sentence().startsWith(u"Connection lost at "_s));
         QCOMPARE(page()->model()->rowCount(), 19);
-        setLanguage(Language::Turkish); // what is there is read in another language, and not lost
-        QTRY_COMPARE_WITH_TIMEOUT(page()->model()->headerData(0, Qt::Horizontal, Qt::DisplayRole).toString(),
-                                  u"Durum"_s, kWait);
+        setLanguage(Language::Turkish); // a rebuild would lose the rows, so it waits for the connection
         QCOMPARE(page()->model()->rowCount(), 19);
         setLanguage(Language::English);
         settle();

@@ -204,8 +204,7 @@ private Q_SLOTS:
         settle();
         QVERIFY(textsUnder(page->inspector()).contains(u"order: A-7\n"_s));
         QVERIFY(textsUnder(page->inspector()).contains(u"ticket: R 9"_s));
-        QVERIFY(std::holds_alternative<payments::FilterProblem>(
-            payments::PaymentFilter::parseWith(inbox::inboxTerms(), u"metadata:A-7"_s, {})));
+        QVERIFY(!Filter::parse(inbox::waitingSyntax(), u"metadata:A-7"_s, {}).error.isEmpty());
     }
 
     void theApproverSeesDestinationBalanceLimitsAndRecentWithdrawals()

@@ -16,7 +16,6 @@ using namespace tekil::test;
 using namespace tekil::ui;
 using namespace Qt::Literals::StringLiterals;
 using actions::RequestDialog;
-using reconciliation::ReconciliationPage;
 
 class BooksFormsTest : public ConsoleTest {
     Q_OBJECT
@@ -133,7 +132,7 @@ private Q_SLOTS:
     void aFileIsVoided()
     {
         const std::string file = m_console->seedSettlementDay();
-        ReconciliationPage* page = m_console->openReconciliation();
+        const std::optional page = m_console->openReconciliation();
         page->open(u"file/"_s + QString::fromStdString(file));
         RequestDialog* form = press(page->files()->detail()->acts()->button(u"void"_s));
         QVERIFY(form);

@@ -38,7 +38,7 @@ using namespace Qt::Literals::StringLiterals;
 class CasesTest : public ConsoleTest {
     Q_OBJECT
 
-    ReconciliationPage* m_page = nullptr;
+    std::optional<BookTabs> m_page;
 
     inbox::InboxPage* cases() const { return static_cast<inbox::InboxPage*>(m_console->window()->page(u"inbox"_s)); }
     CaseDetail* caseDetail() const { return cases()->detail()->findChild<CaseDetail*>(); }
@@ -270,7 +270,7 @@ private Q_SLOTS:
     {
         m_console->seedSettlementDay();
         m_page = m_console->openReconciliation();
-        m_page->showTab(ReconciliationPage::Tab::Files);
+        m_page->window->showPage(u"reconciliation"_s);
         QTRY_COMPARE_WITH_TIMEOUT(files()->model()->rowCount(), 1, kWait);
         for (int i = 0; i < 3; ++i)
             QTest::keyClick(files()->table()->mainView(), Qt::Key_Escape);
@@ -282,7 +282,7 @@ private Q_SLOTS:
     {
         const std::string id = m_console->seedSettlementDay();
         m_page = m_console->openReconciliation();
-        m_page->showTab(ReconciliationPage::Tab::Files);
+        m_page->window->showPage(u"reconciliation"_s);
         QTRY_COMPARE_WITH_TIMEOUT(files()->model()->rowCount(), 1, kWait);
         const auto shown = [this](const QString& column) { return cell(*files()->model(), 0, column); };
         QCOMPARE(shown(u"standing"_s), u"Open"_s);
@@ -321,7 +321,7 @@ private Q_SLOTS:
     {
         m_console->settlement().keptAside("broken.csv");
         m_page = m_console->openReconciliation();
-        m_page->showTab(ReconciliationPage::Tab::Files);
+        m_page->window->showPage(u"reconciliation"_s);
         QTRY_COMPARE_WITH_TIMEOUT(files()->model()->rowCount(), 1, kWait);
         QCOMPARE(cell(*files()->model(), 0, u"standing"_s), u"Quarantined"_s);
         files()->table()->select(files()->model()->recordId(0));
@@ -387,7 +387,7 @@ private Q_SLOTS:
         QCOMPARE(takenBy(), std::string());
         // What the provider calls it may name a person.
         QVERIFY(!textsUnder(caseDetail()).contains(u"BNK-4"_s));
-        QVERIFY(!m_console->window()->page(u"reconciliation"_s)->offerFor({u"/etc/passwd"_s}).isTaken);
+        QVERIFY(!m_console->window()->page(u"import"_s)->offerFor({u"/etc/passwd"_s}).isTaken);
     }
 
     void nothingYetAndAllDoneSayDifferentThings()

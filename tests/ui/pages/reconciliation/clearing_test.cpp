@@ -25,8 +25,8 @@ private Q_SLOTS:
         m_console->settlement().file("psp-2026-03-05.csv",
                                      {{"fee", "", "FEE-1", -2'500}, {"payout", "", "PAY-1", -92'500}});
         m_console->sql("select tekil.clear_settlements(gen_random_uuid(), 100)");
-        ReconciliationPage* page = m_console->openReconciliation(u"finance1"_s);
-        page->showTab(ReconciliationPage::Tab::Clearing);
+        const std::optional page = m_console->openReconciliation(u"finance1"_s);
+        page->window->showPage(u"clearing"_s);
         ClearingPanel* panel = page->clearing();
         QTRY_COMPARE_WITH_TIMEOUT(panel->model()->rowCount(), 2, kWait);
         panel->table()->select(panel->model()->recordId(0));
@@ -41,7 +41,7 @@ private Q_SLOTS:
         Button* open = panel->detail()->acts()->button(u"payout"_s);
         QTRY_VERIFY_WITH_TIMEOUT(open->isVisible(), kWait);
         QTest::mouseClick(open, Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(page->tab(), ReconciliationPage::Tab::Payouts, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page->window->page()->id(), u"payouts"_s, kWait);
     }
 };
 

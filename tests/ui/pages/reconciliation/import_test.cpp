@@ -43,7 +43,7 @@ class ImportTest : public ConsoleTest {
     Q_OBJECT
 
     QTemporaryDir m_files;
-    ReconciliationPage* m_page = nullptr;
+    std::optional<BookTabs> m_page;
 
     ImportPanel* panel() const { return m_page->imports(); }
     QString fileOf(const QString& name, const QByteArray& content) const
@@ -105,7 +105,7 @@ private Q_SLOTS:
             QVERIFY2(!dog.stalled(), dog.report());
         }
         QVERIFY(!m_console->window()->fileDrop()->isVisible());
-        QCOMPARE(m_console->window()->page()->id(), u"reconciliation"_s);
+        QCOMPARE(m_console->window()->page()->id(), u"import"_s);
         const std::string preview = job("preview");
         // The bytes that lie there are the file's.
         QCOMPARE(m_console->sql("select count(*) || ' ' || sum(length(content)) from tekil.settlement_piece"),
@@ -167,20 +167,20 @@ private Q_SLOTS:
         m_console->sql("update tekil.settlement_file set raw_sha256 = sha256('known'), imported_by = 'finance2',"
                        " imported_at = '2026-05-03 12:00+00' where file_id = "
                        + id);
-        m_page->takeFiles({fileOf(u"again.csv"_s, content)});
+        m_page->imports()->takeFiles({fileOf(u"again.csv"_s, content)});
         QTRY_COMPARE_WITH_TIMEOUT(panel()->stage(), Stage::Ended, kWait);
         QCOMPARE(panel()->band()->sentence(), u"Already imported on 2026-05-03 by finance2. Nothing was changed."_s);
         QCOMPARE(m_console->sql("select count(*) from tekil.settlement_upload"), "0");
         shootScreens(*m_console->window(), u"import-known"_s);
         press(u"file"_s);
-        QCOMPARE(m_page->tab(), ReconciliationPage::Tab::Files);
+        QCOMPARE(m_page->window->page()->id(), u"reconciliation"_s);
         QTRY_COMPARE_WITH_TIMEOUT(QString(m_page->files()->detail()->recordId()), QString::fromStdString(id), kWait);
     }
 
     void whatCannotBeTakenSaysWhyAndTheNextOneFollows()
     {
         m_page = m_console->openReconciliation(u"finance1"_s);
-        m_page->takeFiles({fileOf(u"odd.csv"_s, "odd"), m_files.filePath(u"gone.csv"_s)});
+        m_page->imports()->takeFiles({fileOf(u"odd.csv"_s, "odd"), m_files.filePath(u"gone.csv"_s)});
         const std::string preview = job("preview");
         m_console->sql(R"(update tekil.settlement_job set reason = '{"code":"profile_ambiguous","args":["a","b"]}')");
         m_console->settlement().end(preview, "refused", {}, "the console goes by the code, not by this text");
@@ -196,13 +196,14 @@ private Q_SLOTS:
                                   kWait);
         press(u"close"_s);
         QCOMPARE(panel()->stage(), Stage::Idle);
-        QVERIFY(!m_page->tabs()->isTabVisible(static_cast<int>(ReconciliationPage::Tab::Import)));
+        QVERIFY(!panel()->hasTab());
+        QCOMPARE(m_page->window->page(), m_page->files());
     }
 
     void aJobIsStoppedAndNothingIsImported()
     {
         m_page = m_console->openReconciliation(u"finance1"_s);
-        m_page->takeFiles({fileOf(u"day.csv"_s, "type\n")});
+        m_page->imports()->takeFiles({fileOf(u"day.csv"_s, "type\n")});
         const std::string preview = job("preview");
         const Button* stop = panel()->acts()->button(u"stop"_s);
         QTRY_VERIFY_WITH_TIMEOUT(stop->isVisible() && stop->isEnabled(), kWait);
@@ -218,7 +219,7 @@ private Q_SLOTS:
     void whatAPersonWasAtIsThereAfterSigningInAgain()
     {
         m_page = m_console->openReconciliation(u"finance1"_s);
-        m_page->takeFiles({fileOf(u"day.csv"_s, "type\n")});
+        m_page->imports()->takeFiles({fileOf(u"day.csv"_s, "type\n")});
         const std::string preview = job("preview");
         m_console->settlement().end(preview, "done", lookedAt("imported", "7"));
         m_page = m_console->openReconciliation(u"finance1"_s);
@@ -237,7 +238,7 @@ private Q_SLOTS:
                        "'tekil-bank, end of day',"
                        " 'usable', clock_timestamp())");
         m_page = m_console->openReconciliation(u"finance1"_s);
-        m_page->showTab(ReconciliationPage::Tab::Profiles);
+        m_page->window->showPage(u"profiles"_s);
         ProfilesPanel* profiles = m_page->profiles();
         QTRY_COMPARE_WITH_TIMEOUT(profiles->model()->rowCount(), 1, kWait);
         profiles->table()->select(u"tekil-bank"_s);

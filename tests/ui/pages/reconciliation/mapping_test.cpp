@@ -38,7 +38,7 @@ class MappingTest : public ConsoleTest {
 
     QTemporaryDir m_files;
     std::unique_ptr<Process> m_engine;
-    ReconciliationPage* m_page = nullptr;
+    std::optional<BookTabs> m_page;
     QPointer<MappingDialog> m_dialog;
 
     ImportPanel* panel() const { return m_page->imports(); }
@@ -56,7 +56,7 @@ class MappingTest : public ConsoleTest {
     {
         QFile file(m_files.filePath(name));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size() && file.flush());
-        m_page->takeFiles({file.fileName()});
+        m_page->imports()->takeFiles({file.fileName()});
         QTRY_COMPARE_WITH_TIMEOUT(panel()->stage(), Stage::Looked, kWait);
     }
     void openMapping()

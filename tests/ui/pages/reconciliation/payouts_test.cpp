@@ -28,7 +28,7 @@ using namespace Qt::Literals::StringLiterals;
 class PayoutsTest : public ConsoleTest {
     Q_OBJECT
 
-    ReconciliationPage* m_page = nullptr;
+    std::optional<BookTabs> m_page;
 
     PayoutsPanel* panel() const { return m_page->payouts(); }
     QString cell(int row, const QString& column) const
@@ -60,7 +60,7 @@ private Q_SLOTS:
     {
         seed(92'500);
         m_page = m_console->openReconciliation(u"finance1"_s);
-        m_page->showTab(ReconciliationPage::Tab::Payouts);
+        m_page->window->showPage(u"payouts"_s);
         QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 1, kWait);
         QCOMPARE(cell(0, u"arrived"_s), u"925.00"_s);
         QCOMPARE(cell(0, u"reference"_s), u"PAY-1"_s);
@@ -96,7 +96,7 @@ private Q_SLOTS:
     {
         seed(90'000);
         m_page = m_console->openReconciliation(u"support1"_s);
-        m_page->showTab(ReconciliationPage::Tab::Payouts);
+        m_page->window->showPage(u"payouts"_s);
         QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 1, kWait);
         QCOMPARE(cell(0, u"state"_s), u"Underpaid"_s);
         Q_EMIT panel()->scopes()->scopeChosen(kAwaitedPayouts);

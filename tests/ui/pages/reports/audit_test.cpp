@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(rowsOf(u"object:bank"_s), 1);
         for (const QString& wrong : {u"who:x"_s, u"from:2024-02-30"_s, u"person:"_s, u"from:today to:2024-01-01"_s})
             QCOMPARE(rowsOf(wrong), -1);
-        QCOMPARE(rowsOf(tekil::ui::audit::filterTerm(u"object"_s, u"merchant big shop"_s)), 1);
+        QCOMPARE(rowsOf(tekil::ui::quotedTerm(u"object:"_s, u"merchant big shop"_s)), 1);
         m_page->open(m_page->model()->recordId(0));
         settle();
         const QString detail = textsUnder(m_page->inspector()).remove(u'\u200b');

@@ -122,11 +122,32 @@ private Q_SLOTS:
         QCOMPARE(lines.value(4), u"Total,,,,,,25.00,9000000.00,,TRY"_s);
     }
 
+    void theFormerSetupListsKeepTheirExports()
+    {
+        m_console->sql("insert into tekil.webhook_endpoint (merchant_id, url, allow_private) "
+                       "values (1, 'https://shop.example/h', false)");
+        const QTemporaryDir folder;
+        ListPage* list = open(u"settings"_s, u"admin1"_s);
+        for (const auto& [kind, start] :
+             {std::pair(u"webhook"_s, u"shop,shop,active,"_s), {u"operator"_s, u"admin1,admin1,active,"_s}}) {
+            const QString path = folder.filePath(kind + u".csv"_s);
+            list->showFiltered(u"kind:"_s + kind);
+            exportTo(list, path);
+            QVERIFY2(linesOf(path).value(1).startsWith(start), qPrintable(linesOf(path).join(u'\n')));
+            QCOMPARE(linesOf(path).value(0).count(u','), kind == u"webhook" ? 4 : 3);
+        }
+        open(u"accounts"_s, u"admin1"_s)->acts()->button(u"settings"_s)->click();
+        resultOf(saveAs(folder.filePath(u"accounts.csv"_s)));
+        const QStringList lines = linesOf(folder.filePath(u"accounts.csv"_s));
+        QVERIFY2(lines.filter(u"101,101,active,"_s).value(0).endsWith(u",9000000.00,TRY"),
+                 qPrintable(lines.join(u'\n')));
+    }
+
     void aFilesLinesAndTheAlarmHistoryExport()
     {
         const QString file = QString::fromStdString(m_console->seedSettlementDay());
         const QTemporaryDir folder;
-        m_console->openReconciliation()->open(u"file/"_s + file);
+        m_console->openReconciliation().open(u"file/"_s + file);
         settle();
         const auto* detail = m_console->window()->findChild<reconciliation::FileDetail*>();
         detail->findChild<CountTabs*>()->setCurrentIndex(2);
@@ -137,10 +158,9 @@ private Q_SLOTS:
 
         m_console->sql("insert into tekil.alarm (kind, subject, priority, began_at, raised_at, cleared_at, value, peak)"
                        " values ('provider', 'bank', 2, '2024-03-01Z', '2024-03-01Z', '2024-03-02Z', 1, 1)");
-        const DeskPage* metrics = m_console->signInAt(u"metrics"_s, u"support1"_s)->page();
-        metrics->findChild<CountTabs*>()->setCurrentIndex(1);
+        const DeskPage* metrics = m_console->signInAt(u"alarms"_s, u"support1"_s)->page();
         for (Button* button : metrics->findChildren<Button*>())
-            if (button->text() == u"Export")
+            if (button->text() == u"Export history")
                 button->click();
         QVERIFY(resultOf(saveAs(folder.filePath(u"b.csv"_s))).contains(u"Export complete"));
         QCOMPARE(linesOf(folder.filePath(u"b.csv"_s)).filter(u",provider,bank,2,2024-03-01T00:00:00"_s).size(), 1);

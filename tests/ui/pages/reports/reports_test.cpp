@@ -22,7 +22,7 @@ class ReportsTest : public ConsoleTest {
         m_console->sql("update tekil.ledger_calendar set time_zone = '" + zone.toStdString() + "'");
         m_page = static_cast<reports::ReportsPage*>(m_console->signInAt(u"reports"_s, login)->page());
         m_page->form()->accountField()->setText(u"101"_s);
-        m_page->tabs()->setCurrentIndex(static_cast<int>(report));
+        m_page->choice()->setCurrentIndex(static_cast<int>(report));
         if (!first.isEmpty())
             enter(Input::FirstDay, first);
         enter(Input::LastDay, last);

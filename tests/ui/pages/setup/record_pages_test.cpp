@@ -4,7 +4,6 @@
 #include "tests/support/ui_screens.h"
 #include "ui/pages/overview/link_button.h"
 #include "ui/pages/setup/setup_page.h"
-#include "ui/pages/setup/setup_panel.h"
 #include "ui/shell/find_box.h"
 
 using namespace tekil::test;
@@ -14,12 +13,14 @@ using namespace Qt::Literals::StringLiterals;
 class RecordPagesTest : public ConsoleTest {
     Q_OBJECT
 
-    setup::SetupPage* page() const { return static_cast<setup::SetupPage*>(m_window->page(u"setup"_s)); }
-    setup::SetupPanel* panel() const { return static_cast<setup::SetupPanel*>(page()->current()); }
-    void expectOnRecord(const QString& name, const QStringList& texts) const
+    setup::SetupPage* m_record = nullptr;
+
+    setup::SetupPage* page() const { return qobject_cast<setup::SetupPage*>(m_window->page()); }
+    setup::SetupPage* panel() const { return m_record; }
+    void expectOnRecord(const QString& name, const QStringList& texts)
     {
-        QTRY_COMPARE_WITH_TIMEOUT(m_window->page()->id() + u' ' + panel()->detail()->recordId(), u"setup "_s + name,
-                                  kWait);
+        QTRY_VERIFY2_WITH_TIMEOUT(page() && page()->detail()->recordId() == name, qPrintable(name), kWait);
+        m_record = page();
         settle();
         for (const QString& text : texts)
             QVERIFY2(textsUnder(panel()->detail()).contains(text),
@@ -28,16 +29,15 @@ class RecordPagesTest : public ConsoleTest {
     // Follows the link "LABEL: N", and expects N rows behind it.
     void expectCountOpensItsRows(const QString& label, int count) const
     {
-        m_window->showPage(u"setup"_s);
+        m_window->showPage(panel()->id());
         settle();
         const auto links = panel()->detail()->findChildren<IconButton*>();
         const auto link = std::ranges::find(links, u"Open: %1: %2"_s.arg(label).arg(count), &QWidget::accessibleName);
         QVERIFY2(link != links.end(), qPrintable(textsUnder(panel()->detail())));
         (*link)->click();
         settle();
-        const auto* tabbed = qobject_cast<TabbedPage*>(m_window->page());
-        const auto* list = qobject_cast<ListPage*>(tabbed ? tabbed->current() : m_window->page());
-        QVERIFY(list && m_window->page() != page());
+        const auto* list = qobject_cast<ListPage*>(m_window->page());
+        QVERIFY(list && !page());
         QCOMPARE(list->model()->rowCount(), count);
     }
 
@@ -113,23 +113,17 @@ private Q_SLOTS:
         expectCountOpensItsRows(u"Undelivered, still retried"_s, 2);
     }
 
-    void theFiltersOfEarlierTabsStillLeadToTheirEntries()
+    void theSettingsListEachKind()
     {
-        m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);
-        QCOMPARE(page()->tabs()->QTabBar::count(), 4);
-        for (const auto& [noun, entry] : {std::pair(u"limit"_s, u"limit/alarm_unknown_count"_s),
-                                          {u"operator"_s, u"operator/support1"_s},
-                                          {u"account"_s, u"101"_s},
-                                          {u"provider"_s, u"bank"_s},
-                                          {u"webhook"_s, u"shop"_s},
-                                          {u"merchant"_s, u"shop"_s}}) {
-            page()->showFiltered(u"tab:"_s + noun);
-            QTRY_VERIFY2_WITH_TIMEOUT(panel()->model()->rowOf(entry) >= 0, qPrintable(noun), kWait);
+        m_console->sql("insert into tekil.webhook_endpoint (merchant_id, url, allow_private) "
+                       "values (1, 'https://shop.example/h', false)");
+        m_window = m_console->signInAt(u"settings"_s, u"admin1"_s);
+        for (const QString& entry : {u"limit/alarm_unknown_count"_s, u"operator/support1"_s, u"webhook/shop"_s}) {
+            page()->showFiltered(u"kind:"_s + entry.section(u'/', 0, 0));
+            QTRY_VERIFY2_WITH_TIMEOUT(page()->model()->rowOf(entry) >= 0, qPrintable(entry), kWait);
         }
-        page()->showFiltered(u"tab:channel"_s);
-        settle();
-        QCOMPARE(panel()->filter(), u"kind:channel"_s);
-        QCOMPARE(panel()->model()->rowCount(), 0);
+        page()->showFiltered(u"kind:channel"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 0, kWait);
     }
 };
 

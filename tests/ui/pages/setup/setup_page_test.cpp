@@ -5,11 +5,11 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_setup.h"
+#include "ui/pages/accounts/account_menu.h"
+#include "ui/pages/accounts/accounts_page.h"
 #include "ui/pages/inbox/approvals/request_detail.h"
-#include "ui/pages/setup/setup_dialog.h"
 #include "ui/pages/setup/setup_page.h"
-#include "ui/pages/setup/setup_panel.h"
-#include "ui/pages/setup/setup_source.h"
+#include "ui/records/setup/setup_dialog.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/news_band.h"
 #include "ui/toolkit/widgets/tables/change_table.h"
@@ -25,20 +25,25 @@ class SetupPageTest : public ConsoleTest {
     Q_OBJECT
     using Values = QVector<std::pair<QString, QString>>;
 
-    setup::SetupPanel* tab(const QString& noun) const
+    ListPage* tab(const QString& noun) const
     {
-        auto* page = static_cast<setup::SetupPage*>(m_window->page(u"setup"_s));
-        page->tabs()->setCurrentIndex(static_cast<int>(setup::setupListIds().indexOf(setup::listOfNoun(noun))));
-        return static_cast<setup::SetupPanel*>(page->current());
+        const QHash<QString, QString> pages{{u"merchant"_s, u"setup"_s},
+                                            {u"webhook"_s, u"setup"_s},
+                                            {u"provider"_s, u"providers"_s},
+                                            {u"account"_s, u"accounts"_s}};
+        m_window->showPage(pages.value(noun, u"settings"_s));
+        return static_cast<ListPage*>(m_window->page());
     }
     // A button of the list, the entry's primary button, or an entry of its menu.
-    static void choose(const setup::SetupPanel* panel, const QString& name)
+    static void choose(const ListPage* panel, const QString& name)
     {
         if (Button* button = panel->acts()->button(name))
             return click(button);
-        if (auto* button = panel->detail()->findChild<Button*>(name))
+        const auto* page = qobject_cast<const setup::SetupPage*>(panel);
+        if (auto* button = page ? page->detail()->findChild<Button*>(name) : nullptr)
             return click(button);
-        const Button* more = panel->detail()->acts()->button(u"more"_s);
+        const Button* more = page ? page->detail()->acts()->button(u"more"_s)
+                                  : panel->findChild<ledger::AccountMenu*>();
         QVERIFY(more->isVisible() && more->isEnabled());
         Q_EMIT more->menu()->aboutToShow();
         auto* entry = more->menu()->findChild<QAction*>(name);
@@ -47,11 +52,11 @@ class SetupPageTest : public ConsoleTest {
     }
     setup::SetupDialog* openForm(const QString& noun, const QString& id, const QString& action) const
     {
-        setup::SetupPanel* panel = tab(noun);
+        ListPage* panel = tab(noun);
         panel->refreshNow();
         settle();
         if (!id.isEmpty())
-            panel->open(setup::listOfNoun(noun) == u"settings" ? QString(noun + u'/' + id) : id);
+            panel->open(panel->id() == u"settings" ? QString(noun + u'/' + id) : id);
         settle();
         choose(panel, noun + u'.' + action);
         auto* dialog = openDialog<setup::SetupDialog>();
@@ -385,7 +390,7 @@ private Q_SLOTS:
     void otherRolesOnlyRead()
     {
         m_window = m_console->signInAt(u"setup"_s, u"operations1"_s);
-        setup::SetupPanel* merchants = tab(u"merchant"_s);
+        auto* merchants = static_cast<setup::SetupPage*>(tab(u"merchant"_s));
         QTRY_COMPARE_WITH_TIMEOUT(merchants->model()->rowOf(u"shop"_s), 1, kWait);
         merchants->open(u"shop"_s);
         settle();

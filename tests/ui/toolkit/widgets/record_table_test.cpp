@@ -340,31 +340,6 @@ private Q_SLOTS:
         QVERIFY(test::pixelsOf(test::imageOf(desk.table), t.hover, desk.rowOnScreen(3)) > 1000);
         QTRY_COMPARE_WITH_TIMEOUT(test::pixelsOf(test::imageOf(desk.table), t.hover, desk.rowOnScreen(3)), 0, 30'000);
     }
-    void datesStillFitAfterALanguageChange()
-    {
-        setFormatter(Formatter(Language::Turkish, QTimeZone::utc()));
-        Desk desk(0);
-        desk.model.setNow(kSampleNow + 1'000'000'000'000);
-        desk.model.insert(0, {SampleRecords::sample(0)});
-        const int column = desk.model.columnOf(u"created"_s), before = desk.table.mainView()->columnWidth(column);
-        setFormatter(Formatter(Language::English, QTimeZone::utc()));
-        QEvent change(QEvent::LanguageChange);
-        QCoreApplication::sendEvent(&desk.table, &change);
-        QVERIFY(desk.table.mainView()->columnWidth(column) > before); // hyphens are wider than full stops
-    }
-    // The same thing said in another language has not changed, until the rows that say it so have come.
-    void wordsOfAnotherLanguageAreNotMarked()
-    {
-        Desk desk(20);
-        const Tokens& t = tokensOf(Theme::Light);
-        QEvent spoken(QEvent::LanguageChange);
-        QCoreApplication::sendEvent(&desk.table, &spoken);
-        desk.model.setState(3, Shape::Completed);
-        QCOMPARE(test::pixelsOf(test::imageOf(desk.table), t.hover, desk.rowOnScreen(3)), 0);
-        desk.model.setStatus({});
-        desk.model.setState(4, Shape::Completed);
-        QVERIFY(test::pixelsOf(test::imageOf(desk.table), t.hover, desk.rowOnScreen(4)) > 1000);
-    }
     void aColumnOfMoneyIsAsWideAsItsLargestSum()
     {
         Desk desk(5, {900, 400});

@@ -58,7 +58,7 @@ DayDetail::DayDetail(Session* session)
     : RecordInspector(session), m_title(new Label({}, Face::Title, QFont::Bold)),
       m_period(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_summary(new Label({}, Face::Body)),
       m_itemNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_tabs(new CountTabs),
-      m_itemModel(new SnapshotModel(itemColumns, this)), m_items(new RecordTable({})),
+      m_itemModel(new SnapshotModel(itemColumns, this)), m_items(new RecordTable(tr("Checklist"))),
       m_balances(new TrialBalanceView(session)), m_acts(new ActionBar)
 {
     auto* head = new QVBoxLayout;
@@ -71,12 +71,16 @@ DayDetail::DayDetail(Session* session)
     m_summary->setSelectable();
     m_itemNote->setWordWrap(true);
     m_itemNote->setContentsMargins(px(16), px(6), px(16), px(6));
-    m_tabs->add({});
+    m_tabs->add(tr("Trial balance"));
     m_tabs->add({});
     m_items->setModel(m_itemModel);
-    for (const QString& action :
-         QStringList{u"item"_s, u"carry"_s, u"carry_all"_s, u"close"_s, u"request"_s} + dayReports())
-        m_acts->add(action, {});
+    for (const auto& [action, text] :
+         {std::pair(u"item"_s, tr("Open item")), std::pair(u"carry"_s, tr("Carry…")),
+          std::pair(u"carry_all"_s, tr("Carry all…")), std::pair(u"close"_s, tr("Request close…")),
+          std::pair(u"request"_s, tr("Open request")), std::pair(u"trial-balance"_s, tr("Export trial balance")),
+          std::pair(u"journal"_s, tr("Export journal")),
+          std::pair(u"detailed-journal"_s, tr("Export detailed journal")), std::pair(u"range"_s, tr("Export days…"))})
+        m_acts->add(action, text);
     body()->addLayout(head);
     body()->addWidget(m_tabs);
     body()->addWidget(m_items, 1);
@@ -87,7 +91,9 @@ DayDetail::DayDetail(Session* session)
     connect(m_items, &RecordTable::selectionChanged, this, &DayDetail::showTab);
     connect(m_items, &RecordTable::activated, this, &DayDetail::openItem);
     connect(m_acts, &ActionBar::triggered, this, &DayDetail::trigger);
-    DayDetail::retranslate();
+    m_tabs->setAccessibleName(tr("Day tabs"));
+    m_items->setEmptyText({EmptyText::Kind::AllDone, tr("No open items."), {}, {}});
+    showNotice(tr("No day selected."), tr("Select a day in the list."));
 }
 
 void DayDetail::open(const QString& id)
@@ -265,9 +271,9 @@ void DayDetail::openItem(const QString& id)
         return;
     const QString kind = item->text(ItemKind);
     if (kind == u"missing_file"_s)
-        Q_EMIT listWanted(u"reconciliation"_s, u"tab:files"_s);
+        Q_EMIT listWanted(u"reconciliation"_s, {});
     else if (kind == u"clearing"_s || kind == u"bank_difference"_s)
-        Q_EMIT listWanted(u"reconciliation"_s, u"tab:clearing"_s);
+        Q_EMIT listWanted(u"clearing"_s, {});
     else if (kind == u"unknown_withdrawal"_s)
         Q_EMIT recordWanted(u"record"_s, id);
     else if (kind.startsWith(u"unknown_"_s))
@@ -290,7 +296,7 @@ void DayDetail::carry(const QStringList& items)
     connect(dialog, &recovery::NoteDialog::noteGiven, this, [this, list, day, isoDay = m_day](const QString& note) {
         Q_EMIT actionWanted(
             {statement(sql::console::days::carry, {{u":day"_s, isoDay}, {u":items"_s, list}, {u":note"_s, note}}),
-             tr("carry items of %1").arg(day)});
+             tr("carry items of %1").arg(day), tr("The items were carried to the next day.")});
     });
     dialog->open();
 }
@@ -302,24 +308,6 @@ void DayDetail::requestClose()
                                               this);
     connect(dialog, &actions::RequestDialog::requested, this, &DayDetail::readNow);
     dialog->open();
-}
-
-void DayDetail::retranslate()
-{
-    for (const auto& [action, text] :
-         {std::pair(u"item"_s, tr("Open item")), std::pair(u"carry"_s, tr("Carry…")),
-          std::pair(u"carry_all"_s, tr("Carry all…")), std::pair(u"close"_s, tr("Request close…")),
-          std::pair(u"request"_s, tr("Open request")), std::pair(u"trial-balance"_s, tr("Export trial balance")),
-          std::pair(u"range"_s, tr("Export days…")), std::pair(u"journal"_s, tr("Export journal")),
-          std::pair(u"detailed-journal"_s, tr("Export detailed journal"))})
-        m_acts->button(action)->setText(text);
-    m_tabs->setAccessibleName(tr("Day tabs"));
-    m_tabs->setTabText(0, tr("Trial balance"));
-    m_items->mainView()->setAccessibleName(tr("Checklist"));
-    m_items->setEmptyText({EmptyText::Kind::AllDone, tr("No open items."), {}, {}});
-    if (recordId().isEmpty())
-        showNotice(tr("No day selected."), tr("Select a day in the list."));
-    readNow();
 }
 
 } // namespace tekil::ui::days

@@ -37,7 +37,6 @@ Q_SIGNALS:
 private:
     QVector<Query> queries() const override;
     void received(const Answer& got) override;
-    void retranslate() override;
     QString summaryOf(const Row& day) const;
     void showTab();
     void showItemNote();

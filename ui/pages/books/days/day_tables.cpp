@@ -1,5 +1,6 @@
 #include "ui/pages/books/days/day_tables.h"
 
+#include "sql_console.h"
 #include "ui/records/actions/day_words.h"
 #include "ui/records/cases/case_kinds.h"
 
@@ -18,11 +19,6 @@ struct DayTables {
 QVariant textCell(const Row& row, int field)
 {
     return row.isNull(field) ? QVariant() : QVariant(row.text(field).simplified());
-}
-
-QVariant numberCell(const Row& row, int field)
-{
-    return row.isNull(field) ? QVariant() : QVariant::fromValue<qint64>(row.int64(field));
 }
 
 // The exponent follows the currency.
@@ -58,30 +54,21 @@ StateWord dayStatus(const QString& code)
     return {Shape::Processing, DayTables::tr("Not ended"), code};
 }
 
-QVector<Column> dayColumns()
+ListDeclaration dayList()
 {
-    return {{.id = u"day"_s, .title = DayTables::tr("Day"), .width = 100, .hideable = false, .whole = true},
-            {.id = u"status"_s, .title = DayTables::tr("Status"), .kind = ColumnKind::State, .width = 120},
-            {.id = u"entries"_s,
-             .title = DayTables::tr("Entries"),
-             .kind = ColumnKind::Number,
-             .width = 72,
-             .dropOrder = 1},
-            {.id = u"carried"_s,
-             .title = DayTables::tr("Carried"),
-             .kind = ColumnKind::Number,
-             .width = 84,
-             .dropOrder = 2},
-            {.id = u"zone"_s, .title = DayTables::tr("Time zone"), .width = 128, .dropOrder = 3, .secondary = true},
-            {.id = u"approver"_s, .title = DayTables::tr("Approved by"), .kind = ColumnKind::Person, .dropOrder = 4}};
-}
-
-RecordRow dayRow(const Row& row)
-{
-    return {row.text(0),
-            row.text(0),
-            {actions::dayText(row.text(0)), QVariant::fromValue(dayStatus(row.text(1))), numberCell(row, 2),
-             numberCell(row, 3), row.text(4), textCell(row, 5)}};
+    using enum ColumnKind;
+    const auto cells = [](const Row& row) -> Cells {
+        return {{"day", actions::dayText(row.text("day"))}, {"status", dayStatus(row.text("status"))}};
+    };
+    return {.statement = ListQuery(sql::console::days::list),
+            .columns = {Column{u"day"_s, DayTables::tr("Day"), Text, 100}.required().uncut(),
+                        Column{u"status"_s, DayTables::tr("Status"), State, 120},
+                        Column{u"entries"_s, DayTables::tr("Entries"), Number, 72}.dropped(1),
+                        Column{u"carried"_s, DayTables::tr("Carried"), Number, 84}.dropped(2),
+                        Column{u"zone"_s, DayTables::tr("Time zone"), Text, 128}.from("time_zone").quiet(3),
+                        Column{u"approver"_s, DayTables::tr("Approved by"), Person}.from("approved_by").dropped(4)},
+            .id = "day",
+            .cells = cells};
 }
 
 QVector<Column> itemColumns()

@@ -3,6 +3,7 @@
 
 #include "ui/toolkit/db/connection.h"
 #include "ui/toolkit/db/keyset_model.h"
+#include "ui/toolkit/db/list_declaration.h"
 #include "ui/toolkit/widgets/tables/snapshot_model.h"
 
 namespace tekil::ui::days {
@@ -27,8 +28,7 @@ enum ItemField : std::uint8_t {
 
 StateWord dayStatus(const QString& code);
 
-QVector<Column> dayColumns();
-RecordRow dayRow(const Row& row);
+ListDeclaration dayList();
 QVector<Column> itemColumns();
 SnapshotRecord itemRecord(const Row& row);
 

@@ -1,29 +1,17 @@
 #include "ui/pages/books/days/days_page.h"
 
-#include "sql_console.h"
 #include "ui/pages/books/days/day_tables.h"
 #include "ui/records/actions/journal_fields.h"
-#include "ui/toolkit/db/short_list_source.h"
 
 namespace tekil::ui::days {
 
 using namespace Qt::Literals::StringLiterals;
 
-namespace {
-
-QVector<Query> dayListQueries()
-{
-    return {statement(sql::console::days::list, {{u":limit"_s, KeysetModel::kWindowRows}})};
-}
-
-} // namespace
-
 DaysPage::DaysPage(Session* session)
     : ListPage(session, {.id = u"days"_s,
-                         .columns = dayColumns,
-                         .source = new ShortListSource(session, dayListQueries, dayRow),
+                         .source = new ListSource(session, dayList()),
                          .detail = new DayDetail(session),
-                         .actions = {u"entry"_s, u"opening"_s},
+                         .actions = {{u"entry"_s, tr("Journal entry…")}, {u"opening"_s, tr("Opening balance…")}},
                          .listWidth = 384})
 {
     connect(detail(), &DayDetail::actionWanted, this,
@@ -52,14 +40,8 @@ QString DaysPage::subtitle() const
 void DaysPage::updateActions()
 {
     detail()->setObstacle(obstacle());
-    for (const QString& action : spec().actions)
+    for (const auto& [action, label] : spec().actions)
         acts()->setAllowed(action, obstacle().isEmpty());
-}
-
-void DaysPage::retranslate()
-{
-    acts()->button(u"entry"_s)->setText(tr("Journal entry…"));
-    acts()->button(u"opening"_s)->setText(tr("Opening balance…"));
 }
 
 void DaysPage::trigger(const QString& action)

@@ -19,7 +19,6 @@ private:
     EmptyText emptyText() const override;
     QString subtitle() const override;
     void updateActions() override;
-    void retranslate() override;
     void trigger(const QString& action) override;
     void selectLastEndedDay();
 };

@@ -2,7 +2,7 @@
 
 #include "ui/records/declines/decline_reason.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/toolkit/lists/filter_syntax.h"
+#include "ui/toolkit/db/filter_syntax.h"
 
 #include <QCoreApplication>
 

@@ -39,17 +39,18 @@ protected:
 
 InsightsPage::InsightsPage(Session* session)
     : PolledPage(session), m_period(new PeriodPicker(businessToday(*session))), m_provider(new ChoiceBox),
-      m_merchant(new ChoiceBox), m_currency(new ChoiceBox), m_export(new Button({})),
+      m_merchant(new ChoiceBox), m_currency(new ChoiceBox), m_export(new Button(tr("Export"))),
       m_periodError(new MessageBand(MessageBand::Kind::Failed)),
       m_progress(new MessageBand(MessageBand::Kind::Pending)), m_figure(new QComboBox),
       m_definition(new Label({}, Face::Small, QFont::Normal, Ink::Second)), m_chart(new TrendChart),
-      m_tabs(new CountTabs), m_table(new RecordTable({})), m_model(new SnapshotModel(comparisonColumns, m_table)),
+      m_breakdown(new QComboBox), m_table(new RecordTable({})), m_model(new SnapshotModel(comparisonColumns, m_table)),
       m_actions(new ActionBar)
 {
     buildControls();
     buildTiles();
     buildBreakdown();
-    retranslate();
+    m_figure->setAccessibleName(tr("Figure"));
+    showControls();
 }
 
 void InsightsPage::buildControls()
@@ -121,18 +122,22 @@ void InsightsPage::buildBreakdown()
 
     auto* breakdown = new QVBoxLayout;
     halves->addLayout(breakdown, 4);
-    breakdown->addWidget(m_tabs);
+    auto* choice = new QHBoxLayout;
+    choice->setContentsMargins(px(16), px(6), px(16), px(6));
+    choice->addWidget(m_breakdown);
+    choice->addStretch(1);
+    breakdown->addLayout(choice);
     breakdown->addWidget(m_table, 1);
     breakdown->addWidget(m_actions);
-    for (int i = 0; i <= static_cast<int>(Tab::Declines); ++i)
-        m_tabs->add({});
+    m_breakdown->addItems({tr("By provider"), tr("By merchant"), tr("By period"), tr("Decline reasons")});
+    m_breakdown->setAccessibleName(tr("Breakdown"));
     m_table->setModel(m_model);
     m_table->mainView()->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_actions->add(u"current"_s, {});
-    m_actions->add(u"previous"_s, {});
+    m_actions->add(u"current"_s, tr("Show payments"));
+    m_actions->add(u"previous"_s, tr("Show those of the period before"));
 
     connect(m_figure, &QComboBox::activated, this, &InsightsPage::present);
-    connect(m_tabs, &QTabBar::currentChanged, this, &InsightsPage::refreshNow);
+    connect(m_breakdown, &QComboBox::currentIndexChanged, this, &InsightsPage::refreshNow);
     connect(m_chart, &TrendChart::activated, this,
             [this](const Comparison& row) { openPayments(row.range, row.terms); });
     connect(m_table, &RecordTable::activated, this, [this] { openRow(false); });
@@ -151,7 +156,7 @@ PolledPage::Read InsightsPage::nextRead()
     const std::int64_t now = session()->serverNowUs();
     m_period->setToday(businessToday(*session()));
     const Selection selection{periodOf(m_period->first(), m_period->last(), now, businessZone(*session())),
-                              static_cast<Tab>(m_tabs->currentIndex()), m_merchant->value(), m_provider->value(),
+                              static_cast<Tab>(m_breakdown->currentIndex()), m_merchant->value(), m_provider->value(),
                               m_currency->value()};
     return {Reading::queriesFor(selection), [this, selection](const QVector<Rows>& rows) {
                 const Rows& names = m_reading.emplace(Reading::from(selection, rows)).names;
@@ -168,7 +173,7 @@ std::int64_t InsightsPage::pauseUs() const
 
 void InsightsPage::present()
 {
-    retranslate();
+    showControls();
     if (!m_reading)
         return;
     const Reading& reading = *m_reading;
@@ -186,9 +191,8 @@ void InsightsPage::present()
     updateActions();
 }
 
-void InsightsPage::retranslate()
+void InsightsPage::showControls()
 {
-    m_export->setText(tr("Export"));
     m_export->setEnabled(m_reading.has_value());
     for (const auto& [box, name, all] : {std::tuple(m_provider, tr("Provider"), tr("All providers")),
                                          {m_merchant, tr("Merchant"), tr("All merchants")},
@@ -203,20 +207,13 @@ void InsightsPage::retranslate()
         face.name = titleOf(static_cast<Figure>(i));
         m_tiles.at(i)->setFace(face);
     }
-    m_figure->setAccessibleName(tr("Figure"));
     m_definition->setText(definitionOf(figure()));
-    const QStringList tabs{tr("By provider"), tr("By merchant"), tr("By period"), tr("Decline reasons")};
-    for (int i = 0; i < tabs.size(); ++i)
-        m_tabs->setTabText(i, tabs.at(i));
-    m_tabs->setAccessibleName(tr("Breakdown"));
-    const bool showsDeclines = m_tabs->currentIndex() == static_cast<int>(Tab::Declines);
-    m_table->mainView()->setAccessibleName(showsDeclines ? tabs.last() : titleOf(figure()));
+    const bool showsDeclines = m_breakdown->currentIndex() == static_cast<int>(Tab::Declines);
+    m_table->mainView()->setAccessibleName(showsDeclines ? m_breakdown->currentText() : titleOf(figure()));
     m_table->setEmptyText({EmptyText::Kind::NothingMatches,
                            showsDeclines ? tr("No Failed payments in this period.") : tr("No payments in this period."),
                            {},
                            {}});
-    m_actions->button(u"current"_s)->setText(tr("Show payments"));
-    m_actions->button(u"previous"_s)->setText(tr("Show those of the period before"));
     if (!m_reading)
         m_chart->setRows(titleOf(figure()), {}, {});
 }

@@ -9,7 +9,6 @@ class QComboBox;
 namespace tekil::ui {
 class ActionBar;
 class ChoiceBox;
-class CountTabs;
 class PeriodPicker;
 class MetricTile;
 class RecordTable;
@@ -37,6 +36,7 @@ public:
     MetricTile* tile(Figure figure) const { return m_tiles.at(static_cast<int>(figure)); }
     RecordTable* table() const { return m_table; }
     MessageBand* progressBand() const { return m_progress; }
+    QComboBox* breakdownChoice() const { return m_breakdown; }
 
 private:
     Read nextRead() override;
@@ -47,7 +47,7 @@ private:
     void buildControls();
     void buildTiles();
     void buildBreakdown();
-    void retranslate();
+    void showControls();
     void showProgress(const Reading& reading);
     void showTile(const Reading& reading, Figure shown);
     void updateActions();
@@ -63,7 +63,7 @@ private:
     QComboBox* m_figure;
     Label* m_definition;
     TrendChart* m_chart;
-    CountTabs* m_tabs;
+    QComboBox* m_breakdown;
     RecordTable* m_table;
     SnapshotModel* m_model;
     ActionBar* m_actions;

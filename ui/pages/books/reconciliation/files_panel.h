@@ -13,16 +13,20 @@ class FilesPanel : public ListPage {
 public:
     explicit FilesPanel(Session* session);
 
+    QString id() const override { return QStringLiteral("reconciliation"); }
+    bool finds() const override { return true; } // also cases
+    void find(const QString& text, std::function<void(const FindAnswer&)> then) override;
     QString word() const override { return tr("Files"); }
     FileDetail* detail() const { return static_cast<FileDetail*>(spec().detail); }
 
-Q_SIGNALS:
-    void importWanted();
-
 private:
     EmptyText emptyText() const override;
-    void retranslate() override;
     void onEmptyAction() override;
+    void updateActions() override;
+    void trigger(const QString& action) override;
+    static FindHit hitOf(const Row& row);
+
+    quint64 m_find = 0;
 };
 
 } // namespace tekil::ui::reconciliation

@@ -19,7 +19,6 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    void retranslate() override;
 };
 
 } // namespace tekil::ui::reconciliation

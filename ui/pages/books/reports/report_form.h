@@ -15,7 +15,7 @@ class ReportForm : public QWidget {
 public:
     explicit ReportForm(Session* session);
 
-    void setReport(Report report); // also retranslates
+    void setReport(Report report);
     // Calls `then` if every field is valid. A statement's account is looked up first.
     void submit(std::function<void(const Parameters&)> then);
     PeriodPicker* period() const { return m_period; }

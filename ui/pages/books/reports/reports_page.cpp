@@ -3,7 +3,6 @@
 #include "ui/toolkit/exports/export_dialog.h"
 #include "ui/toolkit/exports/task_dialog.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QLineEdit>
 
@@ -12,28 +11,30 @@ namespace tekil::ui::reports {
 using namespace Qt::Literals::StringLiterals;
 
 ReportsPage::ReportsPage(Session* session)
-    : m_session(session), m_header(this), m_tabs(new CountTabs), m_form(new ReportForm(session)),
+    : m_session(session), m_header(this), m_choice(new QComboBox), m_form(new ReportForm(session)),
       m_actions(new ActionBar), m_band(new MessageBand(MessageBand::Kind::Failed)),
       m_hint(new Label({}, Face::Body, QFont::Normal, Ink::Second)), m_column(new QVBoxLayout(this))
 {
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
-    for (QWidget* part : QWidgetList{m_header.widget, m_tabs, m_form, m_actions, m_band})
+    for (QWidget* part : QWidgetList{m_header.widget, m_form, m_actions, m_band})
         m_column->addWidget(part);
     m_column->addWidget(m_hint, 1);
     m_header.columns->hide();
     m_header.exportButton->hide();
     m_hint->setAlignment(Qt::AlignCenter);
     m_hint->setWordWrap(true);
-    for (std::size_t i = 0; i < kReports.size(); ++i)
-        m_tabs->add({});
-    m_actions->add(u"csv"_s, {})->setLineIcon(Icon::Export);
-    m_actions->add(u"pdf"_s, {})->setLineIcon(Icon::Export);
+    m_header.title->setText(word());
+    for (const Report each : kReports)
+        m_choice->addItem(titleOf(each));
+    m_choice->setAccessibleName(tr("Report"));
+    static_cast<QBoxLayout*>(m_form->layout())->insertWidget(0, new FormRow(tr("Report"), m_choice), 0, Qt::AlignTop);
+    m_actions->add(u"csv"_s, tr("Export CSV"))->setLineIcon(Icon::Export);
+    m_actions->add(u"pdf"_s, tr("Export PDF"))->setLineIcon(Icon::Export);
     connect(m_actions, &ActionBar::triggered, this, &ReportsPage::trigger);
     connect(m_form, &ReportForm::changed, this, &ReportsPage::refreshNow);
-    connect(m_tabs, &QTabBar::currentChanged, this, &ReportsPage::retranslate);
-    retranslate();
-    onLanguageChange(this, [this] { retranslate(); });
+    connect(m_choice, &QComboBox::currentIndexChanged, this, &ReportsPage::showReport);
+    showReport();
 }
 
 ReportsPage::~ReportsPage()
@@ -45,7 +46,7 @@ void ReportsPage::showFiltered(const QString& filter)
 {
     if (!filter.startsWith(u"statement "))
         return;
-    m_tabs->setCurrentIndex(static_cast<int>(Report::Statement));
+    m_choice->setCurrentIndex(static_cast<int>(Report::Statement));
     m_form->period()->choose(PeriodPicker::Preset::ThirtyDays);
     m_form->accountField()->setText(filter.section(u' ', 1));
     refreshNow();
@@ -141,15 +142,9 @@ std::optional<PageJob> ReportsPage::job() const
     return m_task ? std::optional(PageJob{tr("Loading the report")}) : std::nullopt;
 }
 
-void ReportsPage::retranslate()
+void ReportsPage::showReport()
 {
-    m_header.retranslate(word());
     m_header.subtitle->setText(descriptionOf(report()));
-    m_tabs->setAccessibleName(tr("Report"));
-    for (const Report each : kReports)
-        m_tabs->setTabText(static_cast<int>(each), titleOf(each));
-    m_actions->button(u"csv"_s)->setText(tr("Export CSV"));
-    m_actions->button(u"pdf"_s)->setText(tr("Export PDF"));
     m_form->setReport(report());
     refreshNow();
 }

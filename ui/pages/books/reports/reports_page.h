@@ -6,8 +6,9 @@
 #include "ui/toolkit/db/task.h"
 #include "ui/toolkit/lists/page_header.h"
 #include "ui/toolkit/widgets/inputs/action_bar.h"
-#include "ui/toolkit/widgets/inputs/count_tabs.h"
 #include "ui/toolkit/widgets/tables/record_table.h"
+
+#include <QComboBox>
 
 namespace tekil::ui::reports {
 
@@ -21,13 +22,13 @@ public:
     QString word() const override { return tr("Reports"); }
     Icon icon() const override { return Icon::Reports; }
     QStringList statusParts() const override;
-    void focusContent() override { m_tabs->setFocus(Qt::ShortcutFocusReason); }
+    void focusContent() override { m_choice->setFocus(Qt::ShortcutFocusReason); }
     void refreshNow() override;
     void showFiltered(const QString& filter) override; // "statement 101": that account's last 30 days
     std::optional<PageJob> job() const override;
     void stopJob() override { clearPreview(); }
 
-    CountTabs* tabs() const { return m_tabs; }
+    QComboBox* choice() const { return m_choice; }
     ReportForm* form() const { return m_form; }
     ActionBar* acts() const { return m_actions; }
     const PreviewModel* preview() const { return m_model; } // null while none is shown
@@ -36,16 +37,16 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    Report report() const { return kReports.at(static_cast<std::size_t>(m_tabs->currentIndex())); }
+    Report report() const { return kReports.at(static_cast<std::size_t>(m_choice->currentIndex())); }
     void trigger(const QString& action);
     void loadPreview(const TableExport& table);
     void showPreview(const TableExport& table, const Rows& rows);
     void clearPreview();
-    void retranslate();
+    void showReport();
 
     Session* m_session;
     PageHeader m_header;
-    CountTabs* m_tabs;
+    QComboBox* m_choice;
     ReportForm* m_form;
     ActionBar* m_actions;
     MessageBand* m_band;

@@ -6,7 +6,6 @@
 #include "ui/pages/inbox/approvals/request_export.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/request_store.h"
-#include "ui/toolkit/db/short_list_source.h"
 #include "ui/toolkit/texts/act_words.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 #include "ui/toolkit/widgets/text/format.h"
@@ -63,29 +62,25 @@ QString slotOf(ApprovalsPage::Tab tab)
 } // namespace
 
 ApprovalsPage::ApprovalsPage(Session* session)
-    : WorkPage(
-          session, u"request/"_s,
-          {.id = u"approvals"_s,
-           .columns = requestColumns,
-           .source = new ShortListSource(
-               session,
-               [this, session] { return listQueries(slotOf(tab()), filter(), session->serverNowUs(), m_newsSinceUs); },
-               [session](const Row& row) { return requestRow(headOf(row), row.text(25), session->serverNowUs()); }),
-           .detail = new RequestDetail(session),
-           .syntax = payments::paymentSyntax<recovery::workTerms>(recovery::workPresets),
-           .actions = {u"take"_s, u"note"_s, u"handOver"_s},
-           .listWidth = 340,
-           .reading = ListSpec::Reading::OnWorkChanges,
-           .adjustExport = [this](TableExport& list) { adjustRequestExport(list, slotOf(tab())); }}),
+    : WorkPage(session, u"request/"_s,
+               {.id = u"approvals"_s,
+                .source = new RequestSource(session),
+                .detail = new RequestDetail(session),
+                .actions = recovery::workActions(),
+                .listWidth = 340,
+                .reading = ListSpec::Reading::OnWorkChanges,
+                .adjustExport = [this](TableExport& list) { adjustRequestExport(list, slotOf(tab())); }}),
       m_tabs(new CountTabs)
 {
     showAsRequestCards(*table());
-    for (int i = 0; i < 4; ++i)
-        m_tabs->add({});
+    for (const QString& name : {decides() ? tr("To approve") : tr("Pending"), tr("Mine"), tr("Decided"), tr("Expired")})
+        m_tabs->add(name);
+    m_tabs->setAccessibleName(tr("Request filter"));
     column()->insertWidget(1, m_tabs);
     header().row->addWidget(views());
     connect(m_tabs, &QTabBar::currentChanged, this, [this] {
         m_loaded = false;
+        source()->tab = slotOf(tab());
         model()->startOver({filter(), {}});
         table()->setEmptyText(emptyText());
     });
@@ -105,12 +100,12 @@ ApprovalsPage::ApprovalsPage(Session* session)
             focusContent();
     });
     connect(detail(), &RequestDetail::refusedUnseen, this, [this](const QString& id, const ActState& state) {
-        const auto texts = [state] {
-            return QStringList{state.what + u": "_s + messageOf(state).sentence, messageOf(state).whatToDo};
-        };
-        Q_EMIT newsCame({id, messageOf(state).kind, texts().at(0), texts().at(1), texts});
+        const ActMessage message = messageOf(state);
+        Q_EMIT newsCame({id, message.kind, tr("The action “%1” did not succeed.").arg(state.what),
+                         message.sentence + u' ' + message.whatToDo});
     });
-    m_newsSinceUs = QSettings().value(newsKey(session->facts()), qlonglong(session->serverNowUs())).toLongLong();
+    source()->newsSinceUs
+        = QSettings().value(newsKey(session->facts()), qlonglong(session->serverNowUs())).toLongLong();
     start();
 }
 
@@ -166,15 +161,14 @@ void ApprovalsPage::tellNews(const QVector<RequestNews>& news)
 {
     for (const RequestNews& one : news) {
         const RequestHead& head = one.request.head;
-        m_newsSinceUs = std::max(m_newsSinceUs, one.atUs);
-        const auto texts = [one] { return QStringList{newsSentence(one.request), stateSentence(one.request)}; };
+        source()->newsSinceUs = std::max(source()->newsSinceUs, one.atUs);
         if (head.state == RequestState::Withdrawn)
-            Q_EMIT newsCame({head.id, {}, {}, {}, {}});
+            Q_EMIT newsCame({head.id, {}, {}, {}});
         else if (!isVisible() || detail()->recordId() != head.id)
-            Q_EMIT newsCame({head.id, bandOf(head.state), texts().at(0), texts().at(1), texts});
+            Q_EMIT newsCame({head.id, bandOf(head.state), newsSentence(one.request), stateSentence(one.request)});
     }
     if (!news.isEmpty())
-        QSettings().setValue(newsKey(session()->facts()), qlonglong(m_newsSinceUs));
+        QSettings().setValue(newsKey(session()->facts()), qlonglong(source()->newsSinceUs));
 }
 
 // A request that has left the list stays open: no other one comes under the hand that has just decided.
@@ -229,16 +223,6 @@ QStringList ApprovalsPage::statusParts() const
     if (m_mine > 0)
         parts << tr("%n of yours open", nullptr, m_mine);
     return parts;
-}
-
-void ApprovalsPage::retranslate()
-{
-    m_tabs->setTabText(static_cast<int>(Tab::ForMe), decides() ? tr("To approve") : tr("Pending"));
-    m_tabs->setTabText(static_cast<int>(Tab::Mine), tr("Mine"));
-    m_tabs->setTabText(static_cast<int>(Tab::Decided), tr("Decided"));
-    m_tabs->setTabText(static_cast<int>(Tab::Expired), tr("Expired"));
-    m_tabs->setAccessibleName(tr("Request filter"));
-    filterField()->setPlaceholderText(tr("Invoice or requester"));
 }
 
 } // namespace tekil::ui::actions

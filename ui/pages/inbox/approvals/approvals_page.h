@@ -32,10 +32,10 @@ public:
 private:
     EmptyText emptyText() const override;
     QString countText(std::int64_t count, bool isExact) const override;
-    void retranslate() override;
     int assigneeCell() const override { return kAssigneeCell; }
 
     Tab tab() const { return static_cast<Tab>(m_tabs->currentIndex()); }
+    RequestSource* source() const { return static_cast<RequestSource*>(spec().source); }
     bool decides() const;
     void takeCounts(const Answer& answer);
     void tellNews(const QVector<RequestNews>& news);
@@ -45,7 +45,6 @@ private:
     quint64 m_find = 0;
     bool m_loaded = false;
     int m_waiting = 0, m_mine = 0, m_returned = 0;
-    std::int64_t m_newsSinceUs = 0; // what came before was told
 };
 
 } // namespace tekil::ui::actions

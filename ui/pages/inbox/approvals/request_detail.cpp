@@ -18,7 +18,6 @@
 #include "ui/toolkit/widgets/panels/message_band.h"
 #include "ui/toolkit/widgets/tables/change_table.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 #include "ui/toolkit/widgets/text/moment.h"
 #include "ui/toolkit/widgets/theme/environment.h"
 
@@ -219,8 +218,8 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
       m_changesTitle(new Label({}, Face::Body, QFont::Bold)), m_entriesTitle(new Label({}, Face::Body, QFont::Bold)),
       m_entriesWhen(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_changes(new ChangeTable),
       m_postings(new PostingTable), m_side(new QVBoxLayout), m_openPayment(new Button({})), m_approve(new Button({})),
-      m_sendBack(new Button({})), m_reject(new Button({})), m_withdraw(new Button({})),
-      m_note(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
+      m_sendBack(new Button(tr("Send back…"))), m_reject(new Button(tr("Reject…"))),
+      m_withdraw(new Button(tr("Withdraw request"))), m_note(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_unchanged(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_hash(new Label({}, Face::Mono, QFont::Normal, Ink::Second)),
       m_recentTitle(new Label({}, Face::Body, QFont::Bold)), m_review(new FactsList), m_recent(new FactsList),
@@ -229,8 +228,7 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
 {
     build();
     connectParts();
-    retranslate();
-    onLanguageChange(this, [this] { retranslate(); });
+    setAccessibleName(tr("Request"));
 }
 
 void RequestDetail::build()
@@ -781,18 +779,6 @@ void RequestDetail::onAct(const QString& requestId, const ActState& state)
         refresh();
     }
     showFooter();
-}
-
-void RequestDetail::retranslate()
-{
-    m_sendBack->setText(tr("Send back…"));
-    m_reject->setText(tr("Reject…"));
-    m_withdraw->setText(tr("Withdraw request"));
-    setAccessibleName(tr("Request"));
-    if (m_record) {
-        showRecord();
-        showSide();
-    }
 }
 
 // What has changed meanwhile.

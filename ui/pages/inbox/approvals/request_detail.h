@@ -89,7 +89,6 @@ private:
     void send(const Act& act);
     void onAct(const QString& requestId, const ActState& state);
     QString blockedBy() const; // why this person cannot decide; empty where it may
-    void retranslate();
 
     Session* m_session;
     QString m_wanted;

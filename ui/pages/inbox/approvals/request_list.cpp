@@ -1,6 +1,8 @@
 #include "ui/pages/inbox/approvals/request_list.h"
 
+#include "sql_console.h"
 #include "ui/records/actions/action_words.h"
+#include "ui/records/assignments/work_page.h"
 #include "ui/toolkit/widgets/text/figures.h"
 #include "ui/toolkit/widgets/text/format.h"
 
@@ -18,6 +20,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 constexpr int kEntry = 74, kLine = 22;
+constexpr int kListedRequests = 200;
 
 QString pendingText(const RequestHead& head, std::int64_t nowUs)
 {
@@ -118,21 +121,37 @@ private:
     }
 };
 
-} // namespace
-
-QVector<Column> requestColumns()
+Cells requestCells(const Row& row, std::int64_t nowUs)
 {
-    return {{.id = u"request"_s, .title = QCoreApplication::translate("RequestColumns", "Request"), .hideable = false}};
-}
-
-RecordRow requestRow(const RequestHead& head, const QString& assignee, std::int64_t nowUs)
-{
+    const RequestHead head = headOf(row);
     QStringList words{kindWord(head)};
     if (head.amount)
         words << formatter().money(head.amount->minor, head.amount->exponent, head.amount->currency);
     words << objectLine(head) << makerLine(head, nowUs)
           << (head.state == RequestState::Pending ? pendingText(head, nowUs) : stateWord(head.state));
-    return {head.id, {}, {words.join(u", "_s), QVariant::fromValue(head), assignee}};
+    return {{"request", words.join(u", "_s)}, {"head", head}, {"assignee", row.text("taken_by")}};
+}
+
+} // namespace
+
+RequestSource::RequestSource(Session* session)
+    : ListSource(session, {.statement = ListQuery(sql::console::actions::list),
+                           .columns = {Column{u"request"_s, tr("Request")}.required()},
+                           .id = "request_id",
+                           .cells = [session](const Row& row) { return requestCells(row, session->serverNowUs()); },
+                           .extraCells = {u"head"_s, u"assignee"_s},
+                           .filter = recovery::workSyntax(tr("Invoice or requester"))})
+{
+}
+
+std::optional<QVector<Query>> RequestSource::queriesFor(const PageRequest& request) const
+{
+    std::optional<ListQuery> list = filtered(request.query.filter);
+    if (!list)
+        return std::nullopt;
+    const bool waits = tab == u"for_me" || tab == u"mine";
+    list->where(tab, {}).order(waits ? u"oldest"_s : u"newest"_s).value(u":limit"_s, kListedRequests);
+    return QVector{list->build()} + countQueries(newsSinceUs);
 }
 
 void showAsRequestCards(RecordTable& table)

@@ -3,13 +3,24 @@
 
 #include "ui/records/actions/action_record.h"
 #include "ui/toolkit/db/keyset_model.h"
+#include "ui/toolkit/db/list_source.h"
 #include "ui/toolkit/widgets/tables/record_table.h"
 
 namespace tekil::ui::actions {
 
 inline constexpr int kHeadCell = 1, kAssigneeCell = 2; // after the only column, which is for screen readers
-QVector<Column> requestColumns();
-RecordRow requestRow(const RequestHead& head, const QString& assignee, std::int64_t nowUs);
+class RequestSource : public ListSource {
+    Q_OBJECT
+public:
+    explicit RequestSource(Session* session);
+
+    QString tab = QStringLiteral("for_me"); // a fragment of the statement
+    std::int64_t newsSinceUs = 0; // earlier outcomes have been shown
+
+private:
+    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override;
+};
+
 void showAsRequestCards(RecordTable& table);
 
 } // namespace tekil::ui::actions

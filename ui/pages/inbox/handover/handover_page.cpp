@@ -1,7 +1,7 @@
 #include "ui/pages/inbox/handover/handover_page.h"
 
 #include "sql_console.h"
-#include "ui/pages/inbox/handover/handover_source.h"
+#include "ui/pages/inbox/handover/handover_list.h"
 #include "ui/records/assignments/work_dialogs.h"
 #include "ui/toolkit/exports/table_export.h"
 
@@ -13,14 +13,16 @@ namespace tekil::ui::handover {
 using namespace Qt::Literals::StringLiterals;
 
 HandoverPage::HandoverPage(Session* session)
-    : ListPage(session, {.id = u"handover"_s,
-                         .columns = handoverColumns,
-                         .source = new HandoverSource(session),
-                         .detail = new DetailView,
-                         .sortColumn = u"opened"_s,
-                         .scopes = {u"opened"_s, u"closed"_s, u"notes"_s},
-                         .actions = {u"open"_s, u"note"_s, u"copy"_s, u"inbox"_s},
-                         .adjustExport = [](TableExport& table) { table.useField(u"#id"_s, ColumnKind::Id, 2); }}),
+    : ListPage(session,
+               {.id = u"handover"_s,
+                .source = new ListSource(session, handoverList(session, [this] { return m_summary->sinceUs(); })),
+                .detail = new DetailView,
+                .sortColumn = u"opened"_s,
+                .actions = {{u"open"_s, tr("Open record")},
+                            {u"note"_s, tr("Add handover note…")},
+                            {u"copy"_s, tr("Copy summary")},
+                            {u"inbox"_s, tr("Show what still waits")}},
+                .adjustExport = [](TableExport& table) { table.useField(u"#id"_s, ColumnKind::Id, "record_id"); }}),
       m_summary(new HandoverSummary(session)), m_note(new Label({}, Face::Second))
 {
     spec().detail->setParent(this);
@@ -32,14 +34,13 @@ HandoverPage::HandoverPage(Session* session)
     column()->insertWidget(column()->indexOf(table()) + 1, m_note);
     addKey(u"O"_s, u"note"_s);
     connect(m_summary, &HandoverSummary::sinceChanged, this, &HandoverPage::requery);
-    connect(m_summary, &HandoverSummary::wasRead, this, &HandoverPage::retranslate);
+    connect(m_summary, &HandoverSummary::wasRead, this, &HandoverPage::showTotals);
     connect(table(), &RecordTable::activated, this, [this] { trigger(u"open"_s); });
     start();
 }
 
 void HandoverPage::requery()
 {
-    static_cast<HandoverSource*>(spec().source)->setSince(m_summary->sinceUs());
     ListPage::requery();
     m_summary->read();
     m_sinceRefresh.start();
@@ -66,10 +67,8 @@ void HandoverPage::refreshNow()
 void HandoverPage::tick()
 {
     ListPage::tick();
-    if (m_summary->advanceTo(session()->serverNowUs())) {
-        static_cast<HandoverSource*>(spec().source)->setSince(m_summary->sinceUs());
+    if (m_summary->advanceTo(session()->serverNowUs()))
         m_isRefreshDue = true;
-    }
     if (m_isRefreshDue && isVisible() && session()->state().reads() && !session()->isPaused()
         && !session()->isMinimized() && !table()->isAiming())
         refreshRows();
@@ -109,7 +108,8 @@ void HandoverPage::addNote()
 {
     auto* dialog = new recovery::NoteDialog(this, tr("For the next shift. A note cannot be edited or deleted."));
     connect(dialog, &recovery::NoteDialog::noteGiven, this, [this](const QString& note) {
-        submit({statement(sql::console::handover::addNote, {{u":note"_s, note}}), tr("add a handover note")},
+        submit({statement(sql::console::handover::addNote, {{u":note"_s, note}}), tr("add a handover note"),
+                tr("The note was added.")},
                [this](const ActState&) { refreshNow(); });
     });
     dialog->open();
@@ -121,17 +121,11 @@ EmptyText HandoverPage::emptyText() const
         EmptyText::Kind::NothingMatches, tr("Nothing in this period."), tr("Choose an earlier time to see more."), {}};
 }
 
-void HandoverPage::retranslate()
+void HandoverPage::showTotals()
 {
     const auto totals = m_summary->totals();
-    scopes()->setWord(u"opened"_s, tr("Opened"), totals.at(0));
-    scopes()->setWord(u"closed"_s, tr("Closed"), totals.at(1));
-    scopes()->setWord(u"notes"_s, tr("Notes"));
-    scopes()->setAccessibleName(tr("Handover filter"));
-    acts()->button(u"open"_s)->setText(tr("Open record"));
-    acts()->button(u"note"_s)->setText(tr("Add handover note…"));
-    acts()->button(u"copy"_s)->setText(tr("Copy summary"));
-    acts()->button(u"inbox"_s)->setText(tr("Show what still waits"));
+    scopes()->setCount(u"opened"_s, totals.at(0));
+    scopes()->setCount(u"closed"_s, totals.at(1));
     updateActions();
 }
 

@@ -22,12 +22,12 @@ public:
 
 private:
     EmptyText emptyText() const override;
-    void retranslate() override;
     void requery() override;
     void refreshRows() override;
     void updateActions() override;
     void trigger(const QString& action) override;
     void addNote();
+    void showTotals();
 
     HandoverSummary* m_summary;
     Label* m_note; // of the current row, in full

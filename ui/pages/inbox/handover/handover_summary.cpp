@@ -6,7 +6,6 @@
 #include "ui/toolkit/widgets/inputs/day_field.h"
 #include "ui/toolkit/widgets/inputs/form_dialog.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 #include "ui/toolkit/widgets/text/moment.h"
 
 #include <QBoxLayout>
@@ -61,10 +60,6 @@ HandoverSummary::HandoverSummary(Session* session)
     for (const QLineEdit* field : {static_cast<QLineEdit*>(m_day), m_time})
         connect(field, &QLineEdit::editingFinished, this, &HandoverSummary::takeTypedTime);
     choosePreset(0);
-    onLanguageChange(this, [this] {
-        showSince();
-        showAll();
-    });
 }
 
 void HandoverSummary::choosePreset(int index)

@@ -7,7 +7,7 @@
 #include "ui/records/operation/operation.h"
 #include "ui/records/operation/possible_actions.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/toolkit/lists/filter_syntax.h"
+#include "ui/toolkit/db/filter_syntax.h"
 #include "ui/toolkit/widgets/text/format.h"
 
 #include <QBoxLayout>
@@ -31,12 +31,13 @@ OutagePanel::OutagePanel(Session* session)
     : RecordInspector(session), m_finding(new MessageBand(MessageBand::Kind::Unknown)), m_links(new LinkList),
       m_rest(new Label({}, Face::Second, QFont::Normal, Ink::Second))
 {
-    arrange(stacked({m_links, m_rest}), {u"ask"_s, u"resolve"_s, kExecuted, kNotExecuted, u"list"_s});
+    arrange(stacked({m_links, m_rest}),
+            {{u"ask"_s, {}}, {u"resolve"_s, {}}, {kExecuted, {}}, {kNotExecuted, {}}, {u"list"_s, {}}});
     body()->insertWidget(1, m_finding);
     acts()->setMembers(u"resolve"_s, {kExecuted, kNotExecuted});
     connect(m_links, &LinkList::recordWanted, this, &DetailView::recordWanted);
     connect(session, &Session::stateChanged, this, &OutagePanel::showActions);
-    OutagePanel::retranslate();
+    present();
 }
 
 void OutagePanel::showProblem(const InboxProblem& problem)
@@ -45,7 +46,7 @@ void OutagePanel::showProblem(const InboxProblem& problem)
         m_operations.clear();
     m_problem = problem;
     open(problem.id);
-    retranslate();
+    present();
 }
 
 QStringList OutagePanel::operationIds() const
@@ -59,7 +60,7 @@ QStringList OutagePanel::operationIds() const
 void OutagePanel::received(const Answer& answer)
 {
     m_operations = answer.rows.front();
-    retranslate();
+    present();
 }
 
 QString OutagePanel::advice() const
@@ -79,7 +80,7 @@ QString OutagePanel::advice() const
     return tr("Get their outcomes from the provider, then resolve them together.");
 }
 
-void OutagePanel::retranslate()
+void OutagePanel::present()
 {
     if (m_problem.id.isEmpty())
         return showNotice(tr("Nothing selected."), tr("Select one in the list."));

@@ -23,7 +23,7 @@ Q_SIGNALS:
 private:
     QVector<Query> queries() const override;
     void received(const Answer& answer) override;
-    void retranslate() override;
+    void present();
     void act(const QString& id) override;
     QStringList operationIds() const;
     QString advice() const;

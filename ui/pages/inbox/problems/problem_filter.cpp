@@ -1,6 +1,6 @@
 #include "ui/pages/inbox/problems/problem_filter.h"
 
-#include "ui/pages/inbox/problems/case_filter.h"
+#include "ui/pages/inbox/problems/case_list.h"
 #include "ui/pages/inbox/problems/problem.h"
 #include "ui/pages/inbox/unknown/unknown_source.h"
 #include "ui/records/assignments/work_page.h"
@@ -16,52 +16,11 @@
 namespace tekil::ui::inbox {
 
 using namespace Qt::Literals::StringLiterals;
-using payments::FilterTerms;
-
 namespace {
 
 struct FilterText {
     Q_DECLARE_TR_FUNCTIONS(ProblemFilter)
 };
-
-FilterTerms problemTerms()
-{
-    FilterTerms terms = inboxTerms();
-    terms.fields << u"type"_s << u"severity"_s << u"stage"_s << u"payment"_s << u"state"_s;
-    terms.statuses = {{u"Resolved"_s, FilterText::tr("Resolved")}};
-    terms.choices << reconciliation::caseTerms().choices;
-    FilterControl& types = *std::ranges::find(terms.choices, u"type"_s, &FilterControl::field);
-    types.label = FilterText::tr("Type");
-    for (const FilterControl& control : messages::messageFilterSyntax().controls())
-        if (control.field == u"type")
-            types.choices << control.choices;
-    return terms;
-}
-
-QVector<PresetView> problemPresets()
-{
-    QVector<PresetView> views = recovery::workPresets();
-    for (const PresetView& view : reconciliation::casePresets())
-        views << PresetView{view.name, kOnlyCases + u' ' + view.filter};
-    return views
-           + QVector<PresetView>{{FilterText::tr("Parked messages"), kOnlyMessages},
-                                 {FilterText::tr("Resolved cases"), kResolved}};
-}
-
-bool isWord(const QString& term)
-{
-    static const QRegularExpression field(u"\\A\"?[A-Za-z]+[:<>]"_s);
-    return !term.contains(field) && term.count(u'"') % 2 == 0;
-}
-
-// The terms with a field, and the words.
-std::pair<QString, QStringList> split(const QString& filter)
-{
-    QStringList terms, words;
-    for (const QString& term : splitTerms(filter))
-        (isWord(term) ? words : terms) << term;
-    return {terms.join(u' '), words};
-}
 
 bool hasWordStarting(const QString& text, const QString& word)
 {
@@ -93,31 +52,32 @@ QJsonObject searchFor(const QString& word, const QStringList& labels)
 
 FilterSyntax problemSyntax()
 {
-    FilterSyntax syntax = payments::paymentSyntax<problemTerms>(problemPresets);
-    syntax.parse = [](const QString& typed, std::int64_t nowUs) {
-        const auto [terms, words] = split(typed);
-        ParsedFilter parsed = payments::paymentSyntax<problemTerms>(nullptr).parse(terms, nowUs);
-        parsed.filter = (QStringList{parsed.filter} + words).join(u' ').trimmed();
-        return parsed;
-    };
-    return syntax;
+    using Type = FilterField::Type;
+    const FilterSyntax waiting = waitingSyntax(), cases = *reconciliation::caseList().filter;
+    FilterField types = *cases.field(u"type"_s);
+    types.choices << messages::messageSyntax().field(u"type"_s)->choices;
+    const QVector<FilterField> own{
+        types,
+        *cases.field(u"severity"_s),
+        {u"state"_s, Type::Choice, FilterText::tr("Status"), {{u"resolved"_s, FilterText::tr("Resolved")}}},
+        {u"stage"_s},
+        {u"payment"_s}};
+    QVector<PresetView> views = waiting.presets;
+    for (const PresetView& view : cases.presets)
+        views << PresetView{view.name, kOnlyCases + u' ' + view.filter};
+    views << PresetView{FilterText::tr("Parked messages"), kOnlyMessages}
+          << PresetView{FilterText::tr("Resolved cases"), kResolved};
+    return {waiting.fields + own, views, FilterText::tr("Filter"), FilterSyntax::Words::Many};
 }
 
-bool applyProblemFilter(ListQuery& list, const QString& filter, const QStringList& labels, std::int64_t nowUs)
+void searchProblems(ListQuery& list, const QStringList& words, const QStringList& labels)
 {
-    const auto [terms, words] = split(filter);
     QJsonArray searches;
-    for (QString word : words)
-        searches << searchFor(word.remove(u'"'), labels);
+    for (const QString& word : words)
+        searches << searchFor(word, labels);
     if (!searches.isEmpty())
         list.where(u"words"_s,
                    {{u":words"_s, QString::fromUtf8(QJsonDocument(searches).toJson(QJsonDocument::Compact))}});
-    return applyFilter(list, problemTerms(), terms, nowUs);
-}
-
-bool hasWords(const QString& filter)
-{
-    return !split(filter).second.isEmpty();
 }
 
 QString withoutKind(const QString& filter)

@@ -1,8 +1,8 @@
 // The inbox's filter: the field terms of the payment filter, and any number of words that search what the rows say.
 #pragma once
 
+#include "ui/toolkit/db/filter_syntax.h"
 #include "ui/toolkit/db/list_query.h"
-#include "ui/toolkit/lists/filter_syntax.h"
 
 namespace tekil::ui::inbox {
 
@@ -10,9 +10,8 @@ inline const QString kOnlyCases = QStringLiteral("kind:case"), kOnlyMessages = Q
                      kResolved = QStringLiteral("state:resolved");
 
 FilterSyntax problemSyntax();
-// `labels` are those of the items that wait; see wordingOf. False if the filter is not valid.
-bool applyProblemFilter(ListQuery& list, const QString& filter, const QStringList& labels, std::int64_t nowUs);
-bool hasWords(const QString& filter);
+// `labels` are those of the items that wait; see wordingOf.
+void searchProblems(ListQuery& list, const QStringList& words, const QStringList& labels);
 QString withoutKind(const QString& filter); // for the statements that list only cases or only messages
 
 // Moves the saved views of the former lists of cases and parked messages to the inbox.

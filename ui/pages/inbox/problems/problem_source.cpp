@@ -17,90 +17,86 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-// Of sql/console/inbox/problems.sql.
-enum ProblemField : std::uint8_t { ProblemId, SortWeight, SortedAtUs, MineCount, OthersCount, Labels, ProblemJson };
-
-// A row of the resolved cases begins with the case's number, and a problem's id has a slash.
-bool isProblem(const Row& row)
-{
-    return row.text(ProblemId).contains(u'/');
-}
-
 // Of sql/console/reconciliation/cases.sql.
 InboxProblem resolvedCase(const Row& row)
 {
     InboxProblem problem;
-    problem.id = problem.subjectId = u"case/"_s + row.text(0);
+    problem.id = problem.subjectId = u"case/"_s + row.text("case_id");
     problem.itemIds = {problem.id};
     problem.kind = u"case"_s;
-    problem.cause = row.text(2);
-    problem.reference = row.text(7);
-    problem.merchant = row.text(8);
-    problem.provider = row.text(9);
-    problem.assignee = row.text(13);
-    problem.openedUs = row.int64(1);
-    problem.lastUs = row.int64Or(16, 0);
-    if (!row.isNull(4))
-        problem.amount = Amount{row.int64(4), static_cast<int>(row.int64(6)), row.text(5)};
+    problem.cause = row.text("kind");
+    problem.reference = row.text("reference");
+    problem.merchant = row.text("merchant");
+    problem.provider = row.text("provider");
+    problem.assignee = row.text("taken_by");
+    problem.openedUs = row.int64("opened_us");
+    problem.lastUs = row.int64Or("resolved_us", 0);
+    if (!row.isNull("at_risk_minor"))
+        problem.amount = Amount{row.int64("at_risk_minor"), static_cast<int>(row.int64("exponent")),
+                                row.text("currency")};
     return problem;
 }
 
-// In the order of inboxColumns(), and then the columns that only a problem has.
-QVariantList exportedCells(const Row& row)
+Cells exportedCells(const Row& row)
 {
-    const QJsonObject json = jsonOf(row.text(ProblemJson)), details = json[u"details"].toObject();
+    const QJsonObject json = jsonOf(row.text("problem")), details = json[u"details"].toObject();
     const InboxProblem problem = problemFrom(json);
-    const auto text = [](const QString& value) { return value.isEmpty() ? QVariant() : QVariant(value); };
     const auto number = [&details](QStringView name) {
         return details[name].isDouble() ? QVariant(details[name].toInteger()) : QVariant();
     };
     static const QStringList records{u"payment"_s, u"refund"_s, u"withdrawal"_s, u"dispute"_s};
-    return {problem.count > 1                ? problem.id
-            : records.contains(problem.kind) ? problem.subjectId.section(u'/', 1)
-                                             : problem.subjectId,
-            qint64{problem.openedUs},
-            problem.amount ? QVariant::fromValue(*problem.amount) : QVariant(),
-            problem.amount ? QVariant(problem.amount->currency) : QVariant(),
-            recovery::itemKindText(problem.kind),
-            text(problem.count > 1 ? QString() : problem.reference),
-            problemCause(problem),
-            qint64{problem.deadlineUs},
-            text(problem.assignee),
-            roleName(problem.role),
-            text(problem.provider),
-            details[u"can_ask"].toBool() ? number(u"due_us") : QVariant(),
-            text(problem.merchant),
-            number(u"inquiries"),
-            text(problem.count > 1 ? QString() : problem.key),
-            number(u"asked_us"),
-            problemTitle(problem),
-            nextStepText(problem.step),
-            qint64{problem.count}};
+    return {{"#id", problem.count > 1                ? problem.id
+                    : records.contains(problem.kind) ? problem.subjectId.section(u'/', 1)
+                                                     : problem.subjectId},
+            {"created", problem.openedUs},
+            {"amount", problem.amount},
+            {"currency", problem.amount.value_or(Amount()).currency},
+            {"kind", recovery::itemKindText(problem.kind)},
+            {"invoice", problem.count > 1 ? QString() : problem.reference},
+            {"why", problemCause(problem)},
+            {"deadline", problem.deadlineUs},
+            {"with", problem.assignee},
+            {"role", roleName(problem.role)},
+            {"provider", problem.provider},
+            {"again", details[u"can_ask"].toBool() ? number(u"due_us") : QVariant()},
+            {"merchant", problem.merchant},
+            {"asked", number(u"inquiries")},
+            {"key", problem.count > 1 ? QString() : problem.key},
+            {"last", number(u"asked_us")},
+            {"problem", problemTitle(problem)},
+            {"step", nextStepText(problem.step)},
+            {"items", qint64{problem.count}}};
 }
 
 } // namespace
 
-QVector<Column> problemColumns()
+ProblemSource::ProblemSource(Session* session)
+    : ListSource(session,
+                 {.statement = ListQuery(sql::console::inbox::problems),
+                  .columns = {Column{u"problem"_s, tr("Problem")}.required()},
+                  .cursor = {{u":cursor_weight"_s, "weight"}, {u":as_of"_s, "as_of_us"}, {u":cursor_id"_s, "id"}},
+                  .filter = problemSyntax()}),
+      m_cases(new ListSource(session, reconciliation::caseList(), this))
 {
-    return {{.id = u"problem"_s, .title = ProblemSource::tr("Problem"), .hideable = false}};
 }
 
 std::optional<Query> ProblemSource::problemsQuery(const PageRequest& request, Scope scope, bool withDetails) const
 {
     static const QStringList scopes{u"mine"_s, u"others"_s, u"all"_s};
     const std::int64_t nowUs = session()->serverNowUs();
-    ListQuery list(sql::console::inbox::problems);
-    if (!applyProblemFilter(list, request.query.filter, m_labels, nowUs))
+    std::optional<ListQuery> list = filtered(request.query.filter);
+    if (!list)
         return std::nullopt;
+    searchProblems(*list, parsed(request.query.filter).words, m_labels);
     // Later pages are sorted as of the first, so that no row moves between them.
     const QStringList cursor = request.cursor.split(u' ');
     const Direction direction = directionOf(request);
     const bool isNextPage = !direction.after.isEmpty();
     const std::int64_t asOfUs = isNextPage ? cursor.at(1).toLongLong() : nowUs;
     if (isNextPage)
-        list.after(direction.after,
-                   {{u":cursor_weight"_s, cursor.at(0)}, {u":cursor_id"_s, request.cursor.section(u' ', 2)}});
-    return list.order(direction.order)
+        list->after(direction.after,
+                    {{u":cursor_weight"_s, cursor.at(0)}, {u":cursor_id"_s, request.cursor.section(u' ', 2)}});
+    return list->order(direction.order)
         .value(u":scope"_s, scopes.at(static_cast<int>(scope)))
         .value(u":sort"_s, request.query.sortColumn.isEmpty() ? u"urgency"_s : request.query.sortColumn)
         .value(u":as_of"_s, qint64{asOfUs})
@@ -116,9 +112,9 @@ std::optional<QVector<Query>> ProblemSource::queriesFor(const PageRequest& reque
         const std::optional<Query> query = problemsQuery(request, m_scope, false);
         return query ? std::optional(QVector<Query>{*query}) : std::nullopt;
     }
-    const std::optional<ListQuery> list = reconciliation::caseList(u"resolved "_s + withoutKind(request.query.filter),
-                                                                   session()->serverNowUs());
-    return list ? std::optional(QVector<Query>{paged(*list, request, {u":cursor"_s})}) : std::nullopt;
+    PageRequest cases = request;
+    cases.query.filter = u"resolved "_s + withoutKind(request.query.filter);
+    return m_cases->queriesFor(cases);
 }
 
 std::optional<Query> ProblemSource::countsQuery(const QString& filter) const
@@ -131,14 +127,14 @@ ProblemCounts ProblemSource::countsOf(const Rows& rows)
 {
     if (rows.isEmpty())
         return {};
-    return {static_cast<int>(rows.front().int64(MineCount)), static_cast<int>(rows.front().int64(OthersCount))};
+    return {static_cast<int>(rows.front().int64("mine")), static_cast<int>(rows.front().int64("others"))};
 }
 
 bool ProblemSource::takeLabels(const Rows& rows)
 {
-    if (rows.isEmpty() || !isProblem(rows.front()))
+    if (rows.isEmpty() || !rows.front().has("problem"))
         return false;
-    QStringList labels = QJsonDocument::fromJson(rows.front().text(Labels).toUtf8()).toVariant().toStringList();
+    QStringList labels = QJsonDocument::fromJson(rows.front().text("labels").toUtf8()).toVariant().toStringList();
     labels.sort();
     return std::exchange(m_labels, labels) != labels;
 }
@@ -147,7 +143,7 @@ std::optional<RecordTotal> ProblemSource::totalOf(const PageRequest& /*request*/
                                                   const Answer& answer) const
 {
     const Rows& rows = answer.rows.front();
-    if (rows.isEmpty() || !isProblem(rows.front()))
+    if (rows.isEmpty() || !rows.front().has("problem"))
         return std::nullopt;
     const auto [mine, others] = countsOf(rows);
     return RecordTotal{(m_scope == Scope::Others ? 0 : mine) + (m_scope == Scope::Mine ? 0 : others), true};
@@ -155,16 +151,17 @@ std::optional<RecordTotal> ProblemSource::totalOf(const PageRequest& /*request*/
 
 RecordRow ProblemSource::rowOf(const Row& row) const
 {
-    const bool isWaiting = isProblem(row);
-    const InboxProblem problem = isWaiting ? problemFrom(jsonOf(row.text(ProblemJson))) : resolvedCase(row);
-    const std::int64_t nowUs = isWaiting ? row.int64(SortedAtUs) : session()->serverNowUs();
+    const bool isWaiting = row.has("problem");
+    const InboxProblem problem = isWaiting ? problemFrom(jsonOf(row.text("problem"))) : resolvedCase(row);
+    const std::int64_t nowUs = isWaiting ? row.int64("as_of_us") : session()->serverNowUs();
     QStringList words{problemTitle(problem), problemSubtitle(problem, nowUs), nextStepText(problem.step),
                       problem.amount ? amountText(*problem.amount) : QString(), problemOwner(problem)};
     if (isWaiting)
         words << urgencyText(urgencyOf(problem, nowUs));
     words.removeAll(QString());
     return {problem.id,
-            isWaiting ? QStringList{row.text(SortWeight), QString::number(nowUs), problem.id}.join(u' ') : row.text(0),
+            isWaiting ? QStringList{row.text("weight"), QString::number(nowUs), problem.id}.join(u' ')
+                      : row.text("case_id"),
             {words.join(u", "_s), QVariant::fromValue(problem), problem.assignee,
              isWaiting ? QVariant(static_cast<int>(urgencyOf(problem, nowUs))) : QVariant()},
             !problem.requestId.isEmpty()};
@@ -174,19 +171,17 @@ void ProblemSource::adjustExport(TableExport& table, const PageQuery& query)
 {
     const QStringList terms = splitTerms(query.filter);
     const QString rest = withoutKind(query.filter);
-    const bool isResolved = terms.contains(kResolved), isWhole = m_scope == Scope::All && !hasWords(rest);
+    const bool isResolved = terms.contains(kResolved), isWhole = m_scope == Scope::All && parsed(rest).words.isEmpty();
     std::optional<TableExport> own;
     if (isResolved || (isWhole && terms.contains(kOnlyCases))) {
-        own = listExport(u"cases"_s, tr("Cases"), *new reconciliation::CaseSource(session(), this),
-                         {(isResolved ? u"resolved "_s : u"open "_s) + rest, {}, query.order},
-                         reconciliation::caseColumns());
+        own = listExport(u"cases"_s, tr("Cases"), *m_cases,
+                         {(isResolved ? u"resolved "_s : u"open "_s) + rest, {}, query.order});
         if (own)
             reconciliation::adjustCaseExport(*own);
     } else if (isWhole && terms.contains(kOnlyMessages)) {
         auto* source = new messages::MessageSource(session(), messages::MessageList::Parked);
         source->setParent(this);
-        own = listExport(u"parked_messages"_s, tr("Parked messages"), *source, {rest, u"next"_s, Qt::DescendingOrder},
-                         messages::parkedColumns());
+        own = listExport(u"parked_messages"_s, tr("Parked messages"), *source, {rest, u"next"_s, Qt::DescendingOrder});
         if (own)
             messages::adjustMessageExport(*own);
     }
@@ -205,7 +200,7 @@ void ProblemSource::adjustExport(TableExport& table, const PageQuery& query)
         if (column.kind == ColumnKind::Age)
             column.title = tr("Since");
     }
-    table.cells = exportedCells;
+    table.cells = [columns = table.columns](const Row& row) { return cellsOf(row, columns, exportedCells(row)); };
 }
 
 } // namespace tekil::ui::inbox

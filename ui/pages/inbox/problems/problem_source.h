@@ -1,7 +1,7 @@
 // Reads the pages of the inbox: the problems that wait or, with the filter state:resolved, the resolved cases.
 #pragma once
 
-#include "ui/pages/inbox/problems/case_source.h"
+#include "ui/pages/inbox/problems/case_list.h"
 #include "ui/pages/inbox/problems/problem.h"
 
 namespace tekil::ui::inbox {
@@ -15,12 +15,11 @@ struct ProblemCounts {
 
 // A row is one card. Its first cell is its text, and these follow.
 constexpr int kProblemCell = 1, kOwnerCell = 2, kUrgencyCell = 3;
-QVector<Column> problemColumns();
 
 class ProblemSource : public ListSource {
     Q_OBJECT
 public:
-    using ListSource::ListSource;
+    explicit ProblemSource(Session* session);
 
     void setScope(Scope scope) { m_scope = scope; }
     std::optional<Query> countsQuery(const QString& filter) const;
@@ -37,6 +36,7 @@ private:
                                        const Answer& answer) const override;
     std::optional<Query> problemsQuery(const PageRequest& request, Scope scope, bool withDetails) const;
 
+    ListSource* m_cases;
     Scope m_scope = Scope::Mine;
     QStringList m_labels;
 };

@@ -6,7 +6,6 @@
 #include "ui/toolkit/widgets/inputs/controls.h"
 #include "ui/toolkit/widgets/text/figures.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 #include "ui/toolkit/widgets/text/moment.h"
 #include "ui/toolkit/widgets/theme/icons.h"
 #include "ui/toolkit/widgets/theme/state_shape.h"
@@ -127,7 +126,6 @@ CauseList::CauseList(QWidget* parent)
     policy.setRetainSizeWhenHidden(true);
     setSizePolicy(policy);
     showRows();
-    onLanguageChange(this, [this] { showRows(); });
 }
 
 void CauseList::setReading(const InboxSummary& reading, std::int64_t nowUs)

@@ -35,27 +35,41 @@ QVector<ListOrder> orders()
             {kByDeadline, Qt::AscendingOrder, UnknownPage::tr("Earliest deadline first")}};
 }
 
+QVector<std::pair<QString, QString>> unknownActions()
+{
+    QVector<std::pair<QString, QString>> actions{{u"resolve"_s, UnknownPage::tr("Resolve")},
+                                                 {u"ask"_s, UnknownPage::tr("Inquire now")}};
+    return actions << workActions() << std::pair(u"more"_s, UnknownPage::tr("More"));
+}
+
+QVector<std::pair<QString, QString>> ageScopes()
+{
+    return {{u"all"_s, UnknownPage::tr("All")},       {u"0"_s, UnknownPage::tr("Under 5 min")},
+            {u"1"_s, UnknownPage::tr("5 to 30 min")}, {u"2"_s, UnknownPage::tr("30 min to 2 h")},
+            {u"3"_s, UnknownPage::tr("2 to 24 h")},   {u"4"_s, UnknownPage::tr("Over 24 h")}};
+}
+
 } // namespace
 
 UnknownPage::UnknownPage(Session* session)
     : WorkPage(session, {},
                {.id = u"unknown"_s,
-                .columns = unknownColumns,
                 .source = new InboxSource(session),
                 .detail = new payments::PaymentInspector(session),
                 .sortColumn = kByTime,
                 .order = Qt::AscendingOrder,
-                .syntax = payments::paymentSyntax<inboxTerms>(workPresets),
-                .actions = {u"resolve"_s, u"ask"_s, u"take"_s, u"note"_s, u"handOver"_s, u"more"_s},
+                .actions = unknownActions(),
                 .hiddenColumns = {kByDeadline, u"role"_s},
                 .selectsMany = true,
                 .followsPayments = true,
                 .adjustExport = adjustInboxExport}),
-      m_ages(new ScopeChips(u"all 0 1 2 3 4"_s.split(u' '))), m_causes(new CauseList), m_order(new Button({}))
+      m_ages(new ScopeChips(ageScopes())), m_causes(new CauseList), m_order(new Button({}))
 {
     column()->insertWidget(1, m_causes);
     column()->insertWidget(2, m_ages);
+    m_ages->setAccessibleName(tr("Age"));
     addMenus();
+    showOrder();
     addKey(u"P"_s, u"ask"_s);
     connect(m_ages, &ScopeChips::scopeChosen, this, &UnknownPage::requery);
     connect(m_causes, &CauseList::causeChosen, this, [this] {
@@ -117,15 +131,10 @@ void UnknownPage::showOrder()
 
 void UnknownPage::showAges()
 {
-    const QStringList words{tr("Under 5 min"), tr("5 to 30 min"), tr("30 min to 2 h"), tr("2 to 24 h"),
-                            tr("Over 24 h")};
-    const auto counted = [this](const QString& word, const Sums& sums) {
-        return m_summary.isRead ? u"%1 (%2)"_s.arg(word, formatter().count(sums.items)) : word;
-    };
-    m_ages->setWord(u"all"_s, counted(tr("All"), m_summary.all));
-    for (int age = 0; age < kAges; ++age)
-        m_ages->setWord(QString::number(age), counted(words.at(age), m_summary.ages.at(static_cast<std::size_t>(age))));
-    m_ages->setAccessibleName(tr("Age"));
+    for (const auto& [id, label] : ageScopes()) {
+        const Sums& sums = id == u"all" ? m_summary.all : m_summary.ages.at(id.toUInt());
+        m_ages->setWord(id, u"%1 (%2)"_s.arg(label, formatter().count(sums.items)));
+    }
 }
 
 QString UnknownPage::subtitle() const
@@ -297,18 +306,6 @@ void UnknownPage::forSubjects(std::function<void(const QStringList&)> then)
 QString UnknownPage::subjectLine() const
 {
     return meansCause() ? causeSentence(*m_causes->chosen(), session()->serverNowUs()) : WorkPage::subjectLine();
-}
-
-void UnknownPage::retranslate()
-{
-    filterField()->setPlaceholderText(
-        tr("field:value, for example kind:refund or amount>%1").arg(formatter().amount(100'000, 2)));
-    filterField()->setToolTip(inboxTerms().fields.join(u": "_s) + u':');
-    acts()->button(u"resolve"_s)->setText(tr("Resolve"));
-    acts()->button(u"ask"_s)->setText(tr("Inquire now"));
-    acts()->button(u"more"_s)->setText(tr("More"));
-    showAges();
-    showOrder();
 }
 
 } // namespace tekil::ui::inbox

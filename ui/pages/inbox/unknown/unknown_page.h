@@ -25,7 +25,6 @@ public:
 private:
     EmptyText emptyText() const override;
     QString subtitle() const override;
-    void retranslate() override;
     void requery() override;
     void refreshRows() override;
     void onEmptyAction() override;

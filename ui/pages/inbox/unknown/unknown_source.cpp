@@ -3,7 +3,9 @@
 #include "sql_console.h"
 #include "ui/records/assignments/work_page.h"
 #include "ui/records/assignments/work_text.h"
+#include "ui/records/operation/operation.h"
 #include "ui/records/payments/desk_standing.h"
+#include "ui/records/payments/payment_words.h"
 #include "ui/toolkit/texts/act_words.h"
 #include "ui/toolkit/widgets/text/format.h"
 #include "ui/toolkit/widgets/text/moment.h"
@@ -11,8 +13,6 @@
 namespace tekil::ui::inbox {
 
 using namespace Qt::Literals::StringLiterals;
-using payments::FilterTerms; // lupdate takes a qualified return type for the function's class
-
 namespace {
 
 constexpr int kEvidenceColumn = 6;
@@ -21,12 +21,9 @@ constexpr std::int64_t kMinuteUs = 60'000'000;
 constexpr std::array<std::int64_t, kAges + 1> kAgeUs{
     0, 5 * kMinuteUs, 30 * kMinuteUs, 120 * kMinuteUs, 1440 * kMinuteUs, 0};
 
-// Of sql/console/inbox/list.sql.
-enum ItemField : std::uint8_t { Id, OpenedUs, Weight, AsOfUs, Total, EngineAsks, IsAway, Json, FileSays, CanInquire };
-
 payments::DeskStanding standingOf(const Row& row)
 {
-    return payments::deskStandingOf(jsonOf(row.text(Json)), row.boolean(EngineAsks), row.boolean(IsAway));
+    return payments::deskStandingOf(jsonOf(row.text("item")), row.boolean("engine_inquires"), row.boolean("is_away"));
 }
 
 QVariant timeOrNothing(std::int64_t us)
@@ -43,50 +40,88 @@ QString evidenceText(const QString& code)
                                 : InboxSource::tr("No file yet");
 }
 
-} // namespace
-
-FilterTerms inboxTerms()
-{
-    FilterControl kinds{FilterControl::Kind::Choice, u"kind"_s, InboxSource::tr("Kind")};
-    for (const QString& kind : recovery::itemKinds())
-        kinds.choices.append({kind, recovery::itemKindText(kind)});
-    FilterControl roles{FilterControl::Kind::Choice, u"role"_s, InboxSource::tr("Role")};
-    for (const QString& role : {u"operations"_s, u"finance"_s, u"admin"_s})
-        roles.choices.append({role, roleName(role)});
-    return {.fields = QStringList{u"kind"_s, u"role"_s, u"key"_s} + recovery::workTerms().fields,
-            .choices = {kinds, roles}};
-}
-
-QVector<Column> inboxColumns()
-{
-    const auto column = [](const QString& id, const QString& title, ColumnKind kind, int width, int dropOrder) {
-        return Column{.id = id, .title = title, .kind = kind, .width = width, .dropOrder = dropOrder};
-    };
-    QVector<Column> columns{{kByTime, InboxSource::tr("Age"), ColumnKind::Age, 104, true, true, false},
-                            {kByAmount, InboxSource::tr("Amount"), ColumnKind::Money, 96, true, true, false},
-                            {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
-                            column(u"kind"_s, InboxSource::tr("Kind"), ColumnKind::Text, 92, 0),
-                            column(u"invoice"_s, InboxSource::tr("Reference"), ColumnKind::Text, 132, 0),
-                            column(u"why"_s, InboxSource::tr("Cause"), ColumnKind::Text, 180, 0),
-                            column(kByDeadline, InboxSource::tr("Deadline"), ColumnKind::Time, 130, 2),
-                            column(u"with"_s, InboxSource::tr("Assignee"), ColumnKind::Person, 100, 1),
-                            column(u"role"_s, InboxSource::tr("Role"), ColumnKind::Text, 92, 4),
-                            column(u"provider"_s, InboxSource::tr("Provider"), ColumnKind::Text, 84, 3),
-                            column(u"again"_s, InboxSource::tr("Next inquiry"), ColumnKind::Text, 136, 5),
-                            column(u"merchant"_s, InboxSource::tr("Merchant"), ColumnKind::Text, 84, 6),
-                            column(u"asked"_s, InboxSource::tr("Inquiries"), ColumnKind::Number, 72, 7),
-                            column(u"key"_s, InboxSource::tr("Idempotency key"), ColumnKind::Key, 120, 8),
-                            column(u"last"_s, InboxSource::tr("Last inquiry"), ColumnKind::Text, 136, 9)};
-    columns[6].sortable = true;
-    return columns;
-}
-
 QVector<Column> unknownColumns()
 {
     QVector<Column> columns = inboxColumns();
     columns.insert(kEvidenceColumn, {u"evidence"_s, InboxSource::tr("Evidence"), ColumnKind::Text, 124});
-    columns[3].dropOrder = 2; // the kind
     return columns;
+}
+
+Cells unknownCells(const Row& row, std::int64_t nowUs)
+{
+    const QJsonObject item = jsonOf(row.text("item")), details = item[u"details"].toObject();
+    const payments::DeskStanding standing = payments::deskStandingOf(item, row.boolean("engine_inquires"),
+                                                                     row.boolean("is_away"));
+    const bool hasAmount = item[u"amount_minor"].isDouble() && item[u"exponent"].isDouble();
+    const Amount amount{item[u"amount_minor"].toInteger(), item[u"exponent"].toInt(), item[u"currency"].toString()};
+    return {{"#id", item[u"record_id"].toString(row.text("item_id"))},
+            {"#pending", details[u"request_id"].isString()},
+            {"amount", hasAmount ? std::optional(amount) : std::nullopt},
+            {"currency", hasAmount ? amount.currency : QString()},
+            {"kind", recovery::itemKindText(item[u"kind"].toString())},
+            {"invoice", item[u"reference"].toString()},
+            {"why", payments::reasonInShort(item[u"cause"].toString())},
+            {"evidence", evidenceText(row.text("evidence"))},
+            {"deadline", timeOrNothing(details[u"deadline_us"].toInteger())},
+            {"with", payments::takerWords(standing.takenBy, standing.isTakerAway)},
+            {"role", roleName(details[u"role"].toString())},
+            {"provider", item[u"provider"].toString()},
+            {"again", payments::asksAgainWords(standing, nowUs)},
+            {"merchant", item[u"merchant"].toString()},
+            {"asked", qint64{standing.asked}},
+            {"key", item[u"idempotency_key"].toString()},
+            {"last", standing.askedUs == 0 ? QString() : momentText(standing.askedUs, nowUs)},
+            {"canInquire", !row.isNull("can_inquire") && row.boolean("can_inquire")}};
+}
+
+} // namespace
+
+FilterSyntax waitingSyntax()
+{
+    FilterField kinds{u"kind"_s, FilterField::Type::Choice, InboxSource::tr("Kind")};
+    for (const QString& kind : recovery::itemKinds())
+        kinds.choices.append({kind, recovery::itemKindText(kind)});
+    FilterField roles{u"role"_s, FilterField::Type::Choice, InboxSource::tr("Role")};
+    for (const QString& role : {u"operations"_s, u"finance"_s, u"admin"_s})
+        roles.choices.append({role, roleName(role)});
+    FilterSyntax syntax = recovery::workSyntax(
+        InboxSource::tr("field:value, for example kind:refund or amount>%1").arg(formatter().amount(100'000, 2)));
+    syntax.fields = QVector{kinds, roles} + syntax.fields + commonFields(u"key");
+    return syntax;
+}
+
+QVector<Column> inboxColumns()
+{
+    using enum ColumnKind;
+    return {Column{kByTime, InboxSource::tr("Age"), Age, 104}.from("opened_us").pinned().withSort(),
+            Column{kByAmount, InboxSource::tr("Amount"), Money}.pinned().withSort(),
+            currencyColumn().pinned(),
+            Column{u"kind"_s, InboxSource::tr("Kind"), Text, 92}.dropped(2),
+            Column{u"invoice"_s, InboxSource::tr("Reference"), Text, 132},
+            Column{u"why"_s, InboxSource::tr("Cause"), Text, 180},
+            Column{kByDeadline, InboxSource::tr("Deadline"), Time, 130}.withSort().dropped(2),
+            Column{u"with"_s, InboxSource::tr("Assignee"), Person, 100}.dropped(1),
+            Column{u"role"_s, InboxSource::tr("Role"), Text, 92}.dropped(4),
+            Column{u"provider"_s, InboxSource::tr("Provider"), Text, 84}.dropped(3),
+            Column{u"again"_s, InboxSource::tr("Next inquiry"), Text, 136}.dropped(5),
+            Column{u"merchant"_s, InboxSource::tr("Merchant"), Text, 84}.dropped(6),
+            Column{u"asked"_s, InboxSource::tr("Inquiries"), Number, 72}.dropped(7),
+            Column{u"key"_s, InboxSource::tr("Idempotency key"), Key, 120}.dropped(8),
+            Column{u"last"_s, InboxSource::tr("Last inquiry"), Text, 136}.dropped(9)};
+}
+
+InboxSource::InboxSource(Session* session)
+    : ListSource(session, {.statement = ListQuery(sql::console::inbox::list).where(u"unknown"_s, {}),
+                           .columns = unknownColumns(),
+                           .id = "item_id",
+                           .cursor = {{u":cursor_us"_s, "opened_us"},
+                                      {u":cursor_id"_s, "item_id"},
+                                      {u":cursor_weight"_s, "weight"},
+                                      {u":as_of"_s, "as_of_us"}},
+                           .cells = [session](const Row& row) { return unknownCells(row, session->serverNowUs()); },
+                           .extraCells = {u"canInquire"_s},
+                           .filter = waitingSyntax()})
+{
 }
 
 bool InboxSource::narrow(const Narrowed& to)
@@ -99,22 +134,23 @@ bool InboxSource::narrow(const Narrowed& to)
 // Words that were right may have a day that has passed: "today..06.03.2026".
 std::optional<ListQuery> InboxSource::narrowedList() const
 {
-    ListQuery list(sql::console::inbox::list);
-    list.where(u"unknown"_s, {});
+    std::optional<ListQuery> list = filtered(m_narrowed.words);
+    if (!list)
+        return std::nullopt;
     const std::int64_t now = session()->serverNowUs();
     if (const std::optional<Cause>& cause = m_narrowed.cause)
-        list.where(u"cause"_s, {{u":cause_provider"_s, cause->provider},
-                                {u":cause_reason"_s, cause->reason},
-                                {u":cause_from"_s, qlonglong(cause->firstUs)},
-                                {u":cause_to"_s, qlonglong(cause->lastUs)}});
+        list->where(u"cause"_s, {{u":cause_provider"_s, cause->provider},
+                                 {u":cause_reason"_s, cause->reason},
+                                 {u":cause_from"_s, qlonglong(cause->firstUs)},
+                                 {u":cause_to"_s, qlonglong(cause->lastUs)}});
     if (m_narrowed.ids)
-        list.where(u"alone"_s, {{u":ids"_s, u'{' + m_narrowed.ids->join(u',') + u'}'}});
+        list->where(u"alone"_s, {{u":ids"_s, u'{' + m_narrowed.ids->join(u',') + u'}'}});
     if (m_narrowed.age) {
         const auto age = static_cast<std::size_t>(*m_narrowed.age);
         const std::int64_t from = age + 1 == kAges ? 0 : now - kAgeUs.at(age + 1);
-        list.where(u"age"_s, {{u":age_from"_s, qlonglong(from)}, {u":age_to"_s, qlonglong(now - kAgeUs.at(age))}});
+        list->where(u"age"_s, {{u":age_from"_s, qlonglong(from)}, {u":age_to"_s, qlonglong(now - kAgeUs.at(age))}});
     }
-    return applyFilter(list, inboxTerms(), m_narrowed.words, now) ? std::optional(list) : std::nullopt;
+    return list;
 }
 
 std::optional<Query> InboxSource::idsQuery(int most) const
@@ -167,7 +203,7 @@ std::optional<QVector<Query>> InboxSource::queriesFor(const PageRequest& request
         return std::nullopt;
     qlonglong asOf = request.query.sortColumn == kByRisk ? session()->serverNowUs() : 0;
     if (!direction.after.isEmpty()) {
-        const QStringList cursor = request.cursor.split(u' '); // as rowOf() made it
+        const QStringList cursor = request.cursor.split(u' '); // as the declaration orders it
         asOf = cursor.at(3).toLongLong();
         if (byTime)
             list->after(direction.after,
@@ -186,43 +222,7 @@ std::optional<RecordTotal> InboxSource::totalOf(const PageRequest& /*request*/, 
                                                 const Answer& answer) const
 {
     const Rows& rows = answer.rows.front();
-    return rows.isEmpty() ? std::nullopt : std::optional(RecordTotal{rows.front().int64(Total), true});
-}
-
-RecordRow InboxSource::rowOf(const Row& row) const
-{
-    const QJsonObject item = jsonOf(row.text(Json)), details = item[u"details"].toObject();
-    const payments::DeskStanding standing = payments::deskStandingOf(item, row.boolean(EngineAsks),
-                                                                     row.boolean(IsAway));
-    const auto text = [](const QString& value) { return value.isEmpty() ? QVariant() : QVariant(value); };
-    const auto field = [&](QStringView name) { return text(item[name].toString()); };
-    const std::int64_t now = session()->serverNowUs();
-    const bool hasAmount = item[u"amount_minor"].isDouble() && item[u"exponent"].isDouble();
-    const Amount amount{item[u"amount_minor"].toInteger(), item[u"exponent"].toInt(), item[u"currency"].toString()};
-    RecordRow record;
-    record.id = item[u"record_id"].toString(row.text(Id));
-    record.cursor = QStringList{QString::number(row.int64(OpenedUs)), row.text(Id), row.text(Weight),
-                                QString::number(row.int64(AsOfUs))}
-                        .join(u' ');
-    record.cells = {qint64{row.int64(OpenedUs)},
-                    hasAmount ? QVariant::fromValue(amount) : QVariant(),
-                    hasAmount ? QVariant(amount.currency) : QVariant(),
-                    recovery::itemKindText(item[u"kind"].toString()),
-                    field(u"reference"),
-                    text(payments::reasonInShort(item[u"cause"].toString())),
-                    evidenceText(row.text(FileSays)),
-                    timeOrNothing(details[u"deadline_us"].toInteger()),
-                    text(payments::takerWords(standing.takenBy, standing.isTakerAway)),
-                    text(roleName(details[u"role"].toString())),
-                    field(u"provider"),
-                    payments::asksAgainWords(standing, now),
-                    field(u"merchant"),
-                    qint64{standing.asked},
-                    field(u"idempotency_key"),
-                    standing.askedUs == 0 ? QVariant() : QVariant(momentText(standing.askedUs, now)),
-                    row.boolean(CanInquire)};
-    record.pending = details[u"request_id"].isString();
-    return record;
+    return rows.isEmpty() ? std::nullopt : std::optional(RecordTotal{rows.front().int64("total"), true});
 }
 
 } // namespace tekil::ui::inbox

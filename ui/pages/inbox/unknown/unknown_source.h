@@ -2,7 +2,6 @@
 #pragma once
 
 #include "ui/pages/inbox/unknown/unknown_summary.h"
-#include "ui/records/payments/payment_filter.h"
 #include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/db/list_source.h"
 #include "ui/toolkit/exports/table_export.h"
@@ -15,9 +14,8 @@ namespace tekil::ui::inbox {
 inline const QString kByTime = QStringLiteral("created"), kByAmount = QStringLiteral("amount"),
                      kByRisk = QStringLiteral("risk"), kByDeadline = QStringLiteral("deadline");
 
-payments::FilterTerms inboxTerms(); // each has its fragments in sql/console/inbox/list.sql
+FilterSyntax waitingSyntax(); // each field has its fragments in sql/console/inbox/list.sql
 QVector<Column> inboxColumns(); // that every export of waiting work has
-QVector<Column> unknownColumns();
 void adjustInboxExport(TableExport& table);
 
 // A row has one more cell than columns: whether its provider has a status inquiry.
@@ -35,7 +33,7 @@ struct Narrowed {
 class InboxSource : public ListSource {
     Q_OBJECT
 public:
-    using ListSource::ListSource;
+    explicit InboxSource(Session* session);
 
     bool narrow(const Narrowed& to); // whether that is something new
     // The oldest that the narrowed list holds; nothing where its words cannot be read any more.
@@ -43,7 +41,6 @@ public:
 
 private:
     std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override;
-    RecordRow rowOf(const Row& row) const override;
     std::optional<RecordTotal> totalOf(const PageRequest& request, const Page& page,
                                        const Answer& answer) const override;
 

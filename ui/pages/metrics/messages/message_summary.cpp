@@ -3,7 +3,6 @@
 #include "sql_console.h"
 #include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QPainter>
@@ -45,10 +44,6 @@ MessageSummary::MessageSummary(Session* session)
     column->addWidget(m_warning);
     showTiles();
     showWarning();
-    onLanguageChange(this, [this] {
-        showTiles();
-        showWarning();
-    });
 }
 
 void MessageSummary::refresh()

@@ -1,7 +1,6 @@
 #include "ui/pages/metrics/messages/messages_page.h"
 
 #include "ui/records/messages/message_dialogs.h"
-#include "ui/records/messages/message_filter.h"
 #include "ui/toolkit/widgets/text/format.h"
 
 namespace tekil::ui::messages {
@@ -10,13 +9,11 @@ using namespace Qt::Literals::StringLiterals;
 
 MessagesPage::MessagesPage(Session* session)
     : ListPage(session, {.id = u"waiting_messages"_s,
-                         .columns = waitingColumns,
                          .source = new MessageSource(session, MessageList::Waiting),
                          .detail = new MessageDetail(session),
                          .sortColumn = u"next"_s,
                          .order = Qt::AscendingOrder,
-                         .syntax = messageFilterSyntax(),
-                         .actions = {u"retry"_s, u"retryAll"_s},
+                         .actions = {{u"retry"_s, tr("Retry now")}, {u"retryAll"_s, tr("Retry all matching…")}},
                          .selectsMany = true,
                          .adjustExport = adjustMessageExport}),
       m_summary(new MessageSummary(session))
@@ -85,13 +82,6 @@ EmptyText MessagesPage::emptyText() const
 QString MessagesPage::countText(std::int64_t count, bool isExact) const
 {
     return (isExact ? tr("Messages: %1") : tr("Messages: %1 or more")).arg(formatter().count(count));
-}
-
-void MessagesPage::retranslate()
-{
-    acts()->button(u"retry"_s)->setText(tr("Retry now"));
-    acts()->button(u"retryAll"_s)->setText(tr("Retry all matching…"));
-    filterField()->setPlaceholderText(tr("Filter, for example %1").arg(u"stage:webhook merchant:shop"_s));
 }
 
 void MessagesPage::updateActions()

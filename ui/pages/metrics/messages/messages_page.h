@@ -26,7 +26,6 @@ public:
 private:
     EmptyText emptyText() const override;
     QString countText(std::int64_t count, bool isExact) const override;
-    void retranslate() override;
     void refreshRows() override;
     void updateActions() override;
     void trigger(const QString& action) override;

@@ -17,28 +17,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-// The columns of sql/console/payments/list.sql.
-enum PaymentField : int {
-    Id,
-    Status,
-    Minor,
-    CurrencyCode,
-    Exponent,
-    CreatedUs,
-    Invoice,
-    Key,
-    Merchant,
-    Customer,
-    Provider,
-    Account,
-    Type,
-    HasRequest,
-    Summary,
-    ExpiresUs,
-    FailureCode,
-    IsHeld
-};
-
 // The cells that depend on what happened to a payment after its end.
 struct PaymentOutcome {
     QVariant status, amount, refunded = {}, net = {};
@@ -48,20 +26,20 @@ struct PaymentOutcome {
 PaymentOutcome outcomeOf(const Row& row)
 {
     const auto money = [&row](std::int64_t minor) {
-        return QVariant::fromValue(Amount{minor, static_cast<int>(row.int64(Exponent)), row.text(CurrencyCode)});
+        return QVariant::fromValue(Amount{minor, static_cast<int>(row.int64("exponent")), row.text("currency")});
     };
-    const auto state = statusFromName(row.text(Status));
-    PaymentOutcome outcome{state ? QVariant::fromValue(*state) : QVariant(), money(row.int64(Minor))};
+    const auto state = statusFromName(row.text("status"));
+    PaymentOutcome outcome{state ? QVariant::fromValue(*state) : QVariant(), money(row.int64("amount_minor"))};
     if (state == Shape::Completed)
         outcome.net = outcome.amount;
     if (state == Shape::Failed)
-        outcome.failureCode = row.text(FailureCode);
-    if (!state || !isEnd(stateOfStatus(*state)) || row.isNull(Summary))
+        outcome.failureCode = row.text("failure_code");
+    if (!state || !isEnd(stateOfStatus(*state)) || row.isNull("summary"))
         return outcome;
-    const QJsonObject summary = jsonOf(row.text(Summary));
+    const QJsonObject summary = jsonOf(row.text("summary"));
     const PaymentCost cost = costOf(summary);
     StateWord status = paymentStatus(*state, cost);
-    if (row.boolean(IsHeld))
+    if (row.boolean("is_held"))
         status = {Shape::Warning, PaymentSource::tr("%1, money held", "a status").arg(status.word), status.code};
     if (status.word != wordOf(*state))
         outcome.status = QVariant::fromValue(status);
@@ -75,68 +53,51 @@ PaymentOutcome outcomeOf(const Row& row)
     return outcome;
 }
 
-RecordRow recordOf(const Row& row)
+Cells paymentCells(const Row& row)
 {
     const PaymentOutcome outcome = outcomeOf(row);
     const QString& code = outcome.failureCode;
-    RecordRow record;
-    record.id = row.text(Id);
-    record.cursor = QString::number(row.int64(CreatedUs)) + u' ' + record.id;
-    record.cells = {outcome.status,
-                    record.id,
-                    outcome.amount,
-                    row.text(CurrencyCode),
-                    qint64(row.int64(CreatedUs)),
-                    row.text(Invoice),
-                    row.text(Key),
-                    row.text(Merchant),
-                    row.isNull(Customer) ? QVariant() : QVariant(row.text(Customer)),
-                    row.text(Provider),
-                    QString::number(row.int64(Account)),
-                    row.text(Type),
-                    row.isNull(ExpiresUs) ? QVariant() : QVariant(qint64(row.int64(ExpiresUs))),
-                    outcome.refunded,
-                    outcome.net,
-                    code.isEmpty() ? QVariant() : QVariant(declineReason(code)),
-                    code.isEmpty() ? QVariant() : QVariant(code)};
-    record.pending = row.boolean(HasRequest);
-    return record;
+    return {{"state", outcome.status},
+            {"amount", outcome.amount},
+            {"refunded", outcome.refunded},
+            {"net", outcome.net},
+            {"decline", code.isEmpty() ? QString() : declineReason(code)},
+            {"reason", code}};
+}
+
+QVector<Column> paymentColumns()
+{
+    using enum ColumnKind;
+    return {Column{u"state"_s, PaymentSource::tr("Status"), State, 140}.pinned(),
+            Column{u"payment"_s, PaymentSource::tr("Payment"), Id, 86, true}.from("operation_id"),
+            Column{u"amount"_s, PaymentSource::tr("Amount"), Money, 92}.pinned(),
+            currencyColumn().pinned(),
+            Column{u"created"_s, PaymentSource::tr("Created"), Time, 80}.from("created_us").withSort().inSeconds(),
+            Column{u"invoice"_s, PaymentSource::tr("Invoice"), Text, 110}.from("invoice_id").uncut(),
+            Column{u"key"_s, PaymentSource::tr("Idempotency key"), Key, 120}.from("idempotency_key").quiet(7),
+            Column{u"merchant"_s, PaymentSource::tr("Merchant"), Text, 82}.quiet(5),
+            Column{u"customer"_s, PaymentSource::tr("Customer"), Text, 110}.from("customer_id").dropped(1),
+            Column{u"provider"_s, PaymentSource::tr("Provider"), Text, 90}.quiet(2),
+            Column{u"account"_s, PaymentSource::tr("Account"), Text, 80}.from("account_id").quiet(8),
+            Column{u"type"_s, PaymentSource::tr("Type"), Text, 80}.from("payment_type").quiet(9),
+            Column{u"expires"_s, PaymentSource::tr("Expires"), Time, 102}.from("expires_us").inSeconds(),
+            Column{u"refunded"_s, PaymentSource::tr("Refunded"), Money, 92}.dropped(6),
+            Column{u"net"_s, PaymentSource::tr("Net paid"), Money, 92}.dropped(4),
+            Column{u"decline"_s, PaymentSource::tr("Decline reason"), Text, 220}.quiet(3),
+            Column{u"reason"_s, PaymentSource::tr("Decline code"), Text, 130}.quiet()};
 }
 
 } // namespace
 
-QVector<Column> paymentColumns()
+PaymentSource::PaymentSource(Session* session)
+    : ListSource(session, {.statement = ListQuery(sql::console::payments::list),
+                           .columns = paymentColumns(),
+                           .id = "operation_id",
+                           .cursor = {{u":cursor_us"_s, "created_us"}, {u":cursor_id"_s, "operation_id"}},
+                           .cells = paymentCells,
+                           .filter = paymentSyntax(),
+                           .estimate = statement(sql::console::payments::estimate)})
 {
-    const auto word = [](const char* text) { return QCoreApplication::translate("PaymentColumns", text); };
-    QVector<Column> columns{
-        {u"state"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Status")), ColumnKind::State, 140, true, false, false},
-        {u"payment"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Payment")), ColumnKind::Id, 86, true},
-        {u"amount"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Amount")), ColumnKind::Money, 92, true, false, false},
-        {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
-        {u"created"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Created")), ColumnKind::Time, 80, false, true, true},
-        {u"invoice"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Invoice")), ColumnKind::Text, 110},
-        {u"key"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Idempotency key")), ColumnKind::Key, 120},
-        {u"merchant"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Merchant")), ColumnKind::Text, 82},
-        {u"customer"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Customer")), ColumnKind::Text, 110},
-        {u"provider"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Provider")), ColumnKind::Text, 90},
-        {u"account"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Account")), ColumnKind::Text, 80},
-        {u"type"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Type")), ColumnKind::Text, 80},
-        {u"expires"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Expires")), ColumnKind::Time, 102},
-        {u"refunded"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Refunded")), ColumnKind::Money, 92},
-        {u"net"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Net paid")), ColumnKind::Money, 92},
-        {u"decline"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Decline reason")), ColumnKind::Text, 220},
-        {u"reason"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Decline code")), ColumnKind::Text, 130},
-    };
-    // The last of these goes first when the page is narrow.
-    const QStringList byImportance = u"customer provider decline net merchant refunded key account type"_s.split(u' ');
-    const QStringList secondary = u"key merchant provider account type decline reason"_s.split(u' ');
-    for (Column& column : columns) {
-        column.dropOrder = static_cast<int>(byImportance.indexOf(column.id)) + 1;
-        column.secondary = secondary.contains(column.id);
-        column.whole = column.id == u"invoice";
-        column.showsMilliseconds = false;
-    }
-    return columns;
 }
 
 // Scripts read the export, so it keeps the columns up to Net paid.
@@ -145,26 +106,6 @@ void adjustPaymentExport(TableExport& table)
     const qsizetype count = std::ranges::find(table.columns, u"decline"_s, &Column::id) - table.columns.begin();
     table.columns.resize(count);
     table.cells = [all = table.cells, count](const Row& row) { return all(row).first(count); };
-}
-
-// Nothing where the filter was written in the language that was spoken before.
-std::optional<QVector<Query>> PaymentSource::queriesFor(const PageRequest& request) const
-{
-    const auto parsed = PaymentFilter::parse(request.query.filter, {session()->serverNowUs(), formatter().zone()});
-    if (!std::holds_alternative<PaymentFilter>(parsed))
-        return std::nullopt;
-    const PaymentFilter& filter = std::get<PaymentFilter>(parsed);
-    ListQuery list(sql::console::payments::list);
-    filter.applyTo(list);
-    QVector<Query> queries{paged(list, request, {u":cursor_us"_s, u":cursor_id"_s})};
-    if (filter.isEmpty() && request.place == PageRequest::Place::Head)
-        queries << statement(sql::console::payments::estimate);
-    return queries;
-}
-
-RecordRow PaymentSource::rowOf(const Row& row) const
-{
-    return recordOf(row);
 }
 
 void PaymentSource::readAgain(const QStringList& operationIds)
@@ -181,7 +122,7 @@ void PaymentSource::readAgain(const QStringList& operationIds)
             return;
         QVector<RecordRow> rows;
         for (const Row& row : got.rows.front())
-            rows << recordOf(row);
+            rows << rowOf(row);
         Q_EMIT rowsRead(rows);
     });
 }

@@ -6,14 +6,12 @@
 
 namespace tekil::ui::payments {
 
-// The columns of the list, in the order of sql/console/payments/list.sql's meaning.
-QVector<Column> paymentColumns();
 void adjustPaymentExport(TableExport& table);
 
 class PaymentSource : public ListSource {
     Q_OBJECT
 public:
-    using ListSource::ListSource;
+    explicit PaymentSource(Session* session);
 
     // Reads these payments again, whatever the filter; the answer is rowsRead().
     void readAgain(const QStringList& operationIds);
@@ -22,9 +20,6 @@ Q_SIGNALS:
     void rowsRead(const QVector<tekil::ui::RecordRow>& rows);
 
 private:
-    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override;
-    RecordRow rowOf(const Row& row) const override;
-
     bool m_readingAgain = false;
 };
 

@@ -3,8 +3,8 @@
 #include "sql_console.h"
 #include "ui/pages/transactions/payments/payment_source.h"
 #include "ui/records/history/key_history_dialog.h"
+#include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_inspector.h"
-#include "ui/records/payments/payment_syntax.h"
 #include "ui/toolkit/widgets/text/refusal_text.h"
 
 #include <QRegularExpression>
@@ -22,27 +22,11 @@ const QString kExpiring = u"state:expiring"_s;
 
 } // namespace
 
-QVector<PresetView> paymentPresets()
-{
-    return {{PaymentsPage::tr("Authorizations that expire soon"), kExpiring, {u"expires"_s}},
-            {PaymentsPage::tr("Today"), u"created:today"_s},
-            {PaymentsPage::tr("Failed today"), u"state:failed created:today"_s},
-            {PaymentsPage::tr("Waiting for the customer"), u"state:awaiting_customer"_s, {u"expires"_s}},
-            {PaymentsPage::tr("Unknown outcome"), u"state:unknown"_s, {u"provider"_s}},
-            {PaymentsPage::tr("With an open case"), u"case:open"_s},
-            {PaymentsPage::tr("Slow provider responses today"), u"latency:slow created:today"_s, {u"provider"_s}},
-            {PaymentsPage::tr("Completed yesterday"), u"state:completed created:yesterday"_s},
-            {PaymentsPage::tr("Refunded payments of the last 30 days"), u"refunded:yes created:-29d.."_s},
-            {PaymentsPage::tr("Disputed"), u"disputed:yes"_s}};
-}
-
 PaymentsPage::PaymentsPage(Session* session)
     : ListPage(session, {.id = u"payments"_s,
-                         .columns = paymentColumns,
                          .source = new PaymentSource(session),
                          .detail = new PaymentInspector(session),
                          .sortColumn = u"created"_s,
-                         .syntax = paymentSyntax<paymentTerms>(paymentPresets, filterOffers),
                          .hiddenColumns = {u"payment"_s, u"account"_s, u"type"_s, u"expires"_s, u"reason"_s},
                          .selectsMany = true,
                          .reading = ListSpec::Reading::FromSignIn,
@@ -169,15 +153,6 @@ QVector<FindHit> PaymentsPage::amountHits(const QString& text) const
     hit.detail = filterFor(filter, formatter().language());
     hit.by = tr("amount");
     return {hit};
-}
-
-void PaymentsPage::retranslate()
-{
-    filterField()->setPlaceholderText(
-        tr("field:value, for example state:unknown or amount>%1").arg(formatter().amount(100'000, 2)));
-    filterField()->setToolTip(
-        tr("state: invoice: key: merchant: account: amount> created: id: currency: type: provider: customer: "
-           "reference: case: reason: refunded: disputed: checkout: latency: metadata.NAME:"));
 }
 
 } // namespace tekil::ui::payments

@@ -5,8 +5,6 @@
 
 namespace tekil::ui::payments {
 
-QVector<PresetView> paymentPresets(); // the ready-made views
-
 class PaymentsPage : public ListPage {
     Q_OBJECT
 public:
@@ -25,7 +23,6 @@ private:
     QString countText(std::int64_t count, bool isExact) const override;
     QString subtitle() const override { return filter().isEmpty() ? tr("newest first") : QString(); }
     QString matchText() const override;
-    void retranslate() override;
     void refreshRows() override;
 
     static FindHit refusalHit(const QString& key, const Row& row);

@@ -222,7 +222,7 @@ void FlowDiagram::resizeEvent(QResizeEvent*)
 void FlowDiagram::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)
+    if (event->type() == QEvent::FontChange)
         arrange();
 }
 

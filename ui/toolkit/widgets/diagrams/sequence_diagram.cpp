@@ -389,8 +389,6 @@ void SequenceDiagram::resizeEvent(QResizeEvent* event)
 void SequenceDiagram::changeEvent(QEvent* event)
 {
     QListView::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        setAccessibleName(tr("Key history"));
     if (event->type() == QEvent::FontChange)
         placeHeads();
 }

@@ -303,7 +303,6 @@ void StateDiagram::changeEvent(QEvent* event)
     switch (event->type()) {
     case QEvent::PaletteChange:
     case QEvent::StyleChange:
-    case QEvent::LanguageChange:
     case QEvent::ApplicationFontChange: build(); break;
     default: break;
     }

@@ -4,7 +4,6 @@
 #include "ui/toolkit/widgets/inputs/controls.h"
 #include "ui/toolkit/widgets/text/day.h"
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QCalendarWidget>
 #include <QKeyEvent>
@@ -62,10 +61,6 @@ DayField::DayField(QWidget* parent)
     setTextMargins(0, 0, px(22), 0);
     setAccessibleDescription(tr("Type a date, or press Down for a calendar."));
     connect(m_button, &IconButton::clicked, this, &DayField::openCalendar);
-    onLanguageChange(this, [this] {
-        m_button->setIcon(Icon::Calendar, tr("Open calendar"));
-        setAccessibleDescription(tr("Type a date, or press Down for a calendar."));
-    });
 }
 
 QDate DayField::day() const

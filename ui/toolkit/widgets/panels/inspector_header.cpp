@@ -2,7 +2,6 @@
 #include "ui/toolkit/widgets/panels/inspector_header.h"
 
 #include "ui/toolkit/widgets/text/format.h"
-#include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QClipboard>
 #include <QGridLayout>
@@ -18,9 +17,9 @@ InspectorHeader::InspectorHeader(bool isOperation)
       m_currency(new Label({}, Face::Body, QFont::Normal, Ink::Third)),
       m_id(new Label({}, Face::Mono, QFont::Normal, Ink::Second)),
       m_title(new Label({}, isOperation ? Face::Second : Face::Block, QFont::Bold)),
-      m_subtitle(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_copyId(new IconButton(Icon::Copy, {})),
-      m_copy(new IconButton(Icon::Copy, {})), m_open(new IconButton(Icon::Open, {})),
-      m_close(new IconButton(Icon::Close, {}))
+      m_subtitle(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
+      m_copyId(new IconButton(Icon::Copy, tr("Copy ID"))), m_copy(new IconButton(Icon::Copy, tr("Copy summary"))),
+      m_open(new IconButton(Icon::Open, tr("Open in new window"))), m_close(new IconButton(Icon::Close, tr("Close")))
 {
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins(px(16), px(10), px(16), px(6));
@@ -66,12 +65,6 @@ InspectorHeader::InspectorHeader(bool isOperation)
     connect(m_copy, &IconButton::clicked, this, &InspectorHeader::copyRequested);
     connect(m_open, &IconButton::clicked, this, &InspectorHeader::openRequested);
     connect(m_close, &IconButton::clicked, this, &InspectorHeader::closeRequested);
-    retranslate();
-    onLanguageChange(this, [this] {
-        retranslate();
-        showAmount();
-        setAge(m_head.age);
-    });
 }
 
 void InspectorHeader::setHead(const InspectorHead& head)
@@ -134,14 +127,6 @@ void InspectorHeader::setInOwnWindow(bool own)
 {
     m_open->setVisible(!own);
     m_close->setVisible(!own);
-}
-
-void InspectorHeader::retranslate()
-{
-    m_copyId->setIcon(Icon::Copy, tr("Copy ID"));
-    m_copy->setIcon(Icon::Copy, tr("Copy summary"));
-    m_open->setIcon(Icon::Open, tr("Open in new window"));
-    m_close->setIcon(Icon::Close, tr("Close"));
 }
 
 void InspectorHeader::paintEvent(QPaintEvent*)

@@ -37,7 +37,6 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void retranslate();
     void showAmount();
 
     InspectorHead m_head;

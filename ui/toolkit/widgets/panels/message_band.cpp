@@ -65,7 +65,6 @@ MessageBand::MessageBand(Kind kind, QWidget* parent)
 
 void MessageBand::showResult(Kind kind, const QString& sentence, const QString& whatToDo)
 {
-    m_isResult = true;
     setKind(kind);
     setText(sentence, whatToDo);
     if (!m_close) {
@@ -76,13 +75,6 @@ void MessageBand::showResult(Kind kind, const QString& sentence, const QString& 
     m_close->setHidden(isSuccess(kind));
     show();
     isSuccess(kind) ? m_expiry.start() : m_expiry.stop();
-}
-
-void MessageBand::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange && m_isResult)
-        hide();
 }
 
 void MessageBand::setKind(Kind kind)

@@ -20,7 +20,7 @@ public:
     void setKind(Kind kind);
     void setProminent(); // a larger sentence, where the band is the point of its page
     void setText(const QString& sentence, const QString& whatToDo = {});
-    // Shows the result of an action. It goes when the language changes, and a success also after kSuccessTime.
+    // Shows the result of an action. A success goes after kSuccessTime.
     void showResult(Kind kind, const QString& sentence, const QString& whatToDo = {});
     static bool isSuccess(Kind kind) { return kind == Kind::Quiet || kind == Kind::Pending; }
     static constexpr std::chrono::seconds kSuccessTime{10};
@@ -30,7 +30,6 @@ public:
 
 protected:
     void paintEvent(QPaintEvent* event) override;
-    void changeEvent(QEvent* event) override;
     virtual void expire() { hide(); }
 
 private:
@@ -42,7 +41,6 @@ private:
     QHBoxLayout* m_row;
     IconButton* m_close = nullptr; // of a result that does not expire
     QTimer m_expiry;
-    bool m_isResult = false;
 };
 
 } // namespace tekil::ui

@@ -22,7 +22,7 @@ public:
     };
 
     explicit Rail(QWidget* parent = nullptr);
-    void setItems(const QVector<Item>& items); // again after a change of language
+    void setItems(const QVector<Item>& items);
     void setChosen(const QString& id);         // emits nothing
     QString chosen() const { return m_chosen; }
     void setBadge(const QString& id, int count); // 0: none

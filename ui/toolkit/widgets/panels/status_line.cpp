@@ -101,8 +101,6 @@ void StatusLine::paintEvent(QPaintEvent*)
 void StatusLine::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        m_cancel->setIcon(Icon::Close, tr("Cancel"));
     if (event->type() == QEvent::ApplicationFontChange)
         updateGeometry();
 }

@@ -55,7 +55,20 @@ struct Column {
     bool secondary = false;  // in ink2: facts that are read after the first ones
     bool whole = false;      // words that are figures, as an account's number: never cut
     bool showsMilliseconds = true; // of today's times
+    const char* field = nullptr;   // the statement's column, if its name is not the id
+
+    // Each returns a changed copy, for declarations.
+    Column from(const char* statementColumn) const;
+    Column required() const; // not hideable
+    Column pinned() const; // frozen and required
+    Column withSort() const;
+    Column uncut() const;
+    Column inSeconds() const;
+    Column dropped(int order) const;
+    Column quiet(int order = 0) const; // secondary, and dropped in that order
 };
+
+Column currencyColumn();
 
 // In a list of groups, a heading is bold, and the rows beneath it are indented.
 enum class RowRank : std::uint8_t { Plain, Heading, Nested };

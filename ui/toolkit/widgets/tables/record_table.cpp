@@ -184,14 +184,10 @@ void RecordTable::connectModel()
                 if (!roles.isEmpty() && !roles.contains(RawRole))
                     return;
                 for (int column = from.column(); column <= to.column(); ++column)
-                    for (int row = from.row(); row <= to.row() && !isNewWord(column); ++row)
+                    for (int row = from.row(); row <= to.row(); ++row)
                         m_marks->mark(m_model->recordId(row), column);
             });
-    connect(m_model, &RecordModel::statusChanged, this, [this] {
-        if (m_model->status().kind == RecordStatus::Kind::Ready)
-            m_newWords = false;
-        showStatus();
-    });
+    connect(m_model, &RecordModel::statusChanged, this, &RecordTable::showStatus);
     connect(m_model, &RecordModel::heldBackChanged, this, &RecordTable::showStatus);
     connect(m_retry, &Button::clicked, m_model, &RecordModel::reload);
     connect(m_notice, &TableNotice::actionRequested, this, [this] {
@@ -225,13 +221,6 @@ void RecordTable::connectModel()
                                                                            : Qt::QueuedConnection);
         Q_EMIT selectionChanged(selectedIds());
     });
-}
-
-// The same thing said in another language: nothing has changed under the reader.
-bool RecordTable::isNewWord(int column) const
-{
-    const ColumnKind kind = m_model->columns().at(column).kind;
-    return m_newWords && (kind == ColumnKind::Text || kind == ColumnKind::Person || kind == ColumnKind::State);
 }
 
 void RecordTable::connectHeaders()
@@ -813,14 +802,6 @@ void RecordTable::changeEvent(QEvent* event)
         m_widths.clear();
         setDensity(m_density);
         measureAllRows();
-    }
-    if (event->type() == QEvent::LanguageChange) {
-        m_newWords = true;
-        measureAllRows();
-        m_retry->setText(tr("Try again"));
-        showStatus();
-        m_main->viewport()->update();
-        m_frozen->viewport()->update();
     }
 }
 

@@ -104,7 +104,6 @@ private:
     void connectBeforeViews();
     void connectModel();
     void connectHeaders();
-    bool isNewWord(int column) const;
     void layoutFrozen();
     void applyColumns();
     void measureRows(int first, int last, int onlyColumn = -1);
@@ -149,7 +148,6 @@ private:
     QSet<QString> m_dropped; // for want of room
     QHash<QString, int> m_widths; // by the reader
     QHash<QString, int> m_content; // the width of each column's widest text
-    bool m_newWords = false; // the language has changed, and the rows that say so are on their way
     QSet<QString> m_lost; // selected rows that are not in the window and may come back
     QString m_lostCurrent;
     QPersistentModelIndex m_place;

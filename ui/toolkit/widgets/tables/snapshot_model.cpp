@@ -5,16 +5,12 @@
 
 namespace tekil::ui {
 
-SnapshotModel::SnapshotModel(MakeColumns makeColumns, QObject* parent)
-    : RecordModel(parent), m_makeColumns(makeColumns), m_columns(makeColumns())
+SnapshotModel::SnapshotModel(MakeColumns makeColumns, QObject* parent) : RecordModel(parent), m_columns(makeColumns())
 {
 }
 
 void SnapshotModel::setRecords(const QVector<SnapshotRecord>& records)
 {
-    const QVector<Column> previousColumns = std::exchange(m_columns, m_makeColumns());
-    if (!std::ranges::equal(previousColumns, m_columns, {}, &Column::title, &Column::title))
-        Q_EMIT headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
     if (std::ranges::equal(records, m_records, {}, &SnapshotRecord::id, &SnapshotRecord::id)) {
         m_records = records;
         if (!records.isEmpty())

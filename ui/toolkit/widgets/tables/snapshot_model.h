@@ -13,7 +13,7 @@ struct SnapshotRecord {
 class SnapshotModel : public RecordModel {
     Q_OBJECT
 public:
-    using MakeColumns = QVector<Column> (*)(); // called again at each refresh, for the current language
+    using MakeColumns = QVector<Column> (*)();
 
     SnapshotModel(MakeColumns makeColumns, QObject* parent);
 
@@ -27,7 +27,6 @@ public:
     RecordStatus status() const override;
 
 private:
-    MakeColumns m_makeColumns;
     QVector<Column> m_columns;
     QVector<SnapshotRecord> m_records;
     bool m_loaded = false;

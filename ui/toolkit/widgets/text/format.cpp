@@ -2,9 +2,7 @@
 #include "ui/toolkit/widgets/text/format.h"
 
 #include "core/base/money.h"
-#include "ui/toolkit/widgets/theme/broadcast.h"
 
-#include <QApplication>
 #include <QDateTime>
 #include <QEvent>
 #include <QLocale>
@@ -170,7 +168,6 @@ const Formatter& formatter()
 void setFormatter(const Formatter& now)
 {
     current() = now;
-    broadcast(QApplication::topLevelWidgets(), QEvent::LanguageChange);
 }
 
 } // namespace tekil::ui

@@ -26,8 +26,13 @@ ClearingDetail::ClearingDetail(Session* session)
     : RecordInspector(session), m_sentence(new Label({}, Face::Body)),
       m_account(new Label({}, Face::Body, QFont::Bold)), m_sums(new FactsList)
 {
-    arrange(stacked({m_sentence, m_account, m_sums}), linkedSubjects() << u"journal"_s);
-    ClearingDetail::retranslate();
+    arrange(stacked({m_sentence, m_account, m_sums}), {{u"payment"_s, tr("Open payment")},
+                                                       {u"withdrawal"_s, tr("Open withdrawal")},
+                                                       {u"payout"_s, tr("Open payout")},
+                                                       {u"file"_s, tr("Open file")},
+                                                       {u"case"_s, tr("Open case")},
+                                                       {u"journal"_s, tr("End by journal entry…")}});
+    showNotice(tr("No item selected."), tr("Select one in the list."));
 }
 
 QVector<Query> ClearingDetail::queries() const
@@ -69,20 +74,6 @@ void ClearingDetail::act(const QString& kind)
                                            this))
             ->open();
     Q_EMIT recordWanted(kind == u"payment" || kind == u"withdrawal" ? u"record"_s : u"reconciliation"_s, m_subject);
-}
-
-void ClearingDetail::retranslate()
-{
-    acts()->button(u"payment"_s)->setText(tr("Open payment"));
-    acts()->button(u"withdrawal"_s)->setText(tr("Open withdrawal"));
-    acts()->button(u"payout"_s)->setText(tr("Open payout"));
-    acts()->button(u"file"_s)->setText(tr("Open file"));
-    acts()->button(u"case"_s)->setText(tr("Open case"));
-    acts()->button(u"journal"_s)->setText(tr("End by journal entry…"));
-    if (recordId().isEmpty())
-        showNotice(tr("No item selected."), tr("Select one in the list."));
-    else
-        refresh();
 }
 
 } // namespace tekil::ui::reconciliation

@@ -19,7 +19,6 @@ public:
 private:
     QVector<Query> queries() const override;
     void received(const Answer& got) override;
-    void retranslate() override;
     void act(const QString& kind) override;
 
     QString m_subject; // "payment/ID", "file/12"

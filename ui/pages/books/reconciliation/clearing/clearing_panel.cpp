@@ -2,7 +2,6 @@
 
 #include "sql_console.h"
 #include "ui/pages/books/reconciliation/clearing/clearing_words.h"
-#include "ui/toolkit/db/scoped_list_source.h"
 
 namespace tekil::ui::reconciliation {
 
@@ -10,46 +9,32 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-QVector<Column> clearingColumns()
+ListDeclaration clearingList()
 {
-    QVector<Column> columns{
-        {u"kind"_s, ClearingPanel::tr("Item"), ColumnKind::State, 190, true, false, false},
-        {u"since"_s, ClearingPanel::tr("Age"), ColumnKind::Age, 104, true, true, false},
-        {u"amount"_s, ClearingPanel::tr("Amount"), ColumnKind::Money, 108, false, false, false},
-        {u"currency"_s, {}, ColumnKind::Currency, 44},
-        {u"provider"_s, ClearingPanel::tr("Provider"), ColumnKind::Text, 96},
-        {u"reference"_s, ClearingPanel::tr("Reference"), ColumnKind::Text, 160},
-    };
-    columns.back().secondary = true;
-    columns.back().dropOrder = 1;
-    return columns;
-}
-
-RecordRow clearingRow(const Row& row)
-{
-    RecordRow record;
-    record.id = row.text(0);
-    record.cursor = QString::number(row.int64(1)) + u' ' + record.id;
-    record.cells = {QVariant::fromValue(clearingKindWord(row.text(2))),
-                    QVariant::fromValue<qint64>(row.int64(1)),
-                    QVariant::fromValue(Amount{row.int64(3), static_cast<int>(row.int64(5)), row.text(4)}),
-                    row.text(4),
-                    row.text(6),
-                    row.isNull(7) ? QVariant() : QVariant(row.text(7))};
-    return record;
+    using enum ColumnKind;
+    return {.statement = ListQuery(sql::console::reconciliation::clearingItems),
+            .columns = {Column{u"kind"_s, ClearingPanel::tr("Item"), State, 190}.pinned(),
+                        Column{u"since"_s, ClearingPanel::tr("Age"), Age, 104}.from("since_us").pinned().withSort(),
+                        Column{u"amount"_s, ClearingPanel::tr("Amount"), Money, 108}.from("amount_minor").required(),
+                        currencyColumn(), Column{u"provider"_s, ClearingPanel::tr("Provider"), Text, 96},
+                        Column{u"reference"_s, ClearingPanel::tr("Reference"), Text, 160}.quiet(1)},
+            .id = "item_id",
+            .cursor = {{u":cursor_us"_s, "since_us"}, {u":cursor_id"_s, "item_id"}},
+            .cells = [](const Row& row) { return Cells{{"kind", clearingKindWord(row.text("kind"))}}; },
+            .scopes = {{kAllItems, ClearingPanel::tr("All")},
+                       {kUnreportedItems, ClearingPanel::tr("Not reported")},
+                       {kUnpaidItems, ClearingPanel::tr("Not received")},
+                       {kDifferenceItems, ClearingPanel::tr("Differences")}}};
 }
 
 } // namespace
 
 ClearingPanel::ClearingPanel(Session* session)
     : ListPage(session, {.id = u"clearing"_s,
-                         .columns = clearingColumns,
-                         .source = new ScopedListSource(session, sql::console::reconciliation::clearingItems,
-                                                        u":cursor_us"_s, clearingRow),
+                         .source = new ListSource(session, clearingList()),
                          .detail = new ClearingDetail(session),
                          .sortColumn = u"since"_s,
-                         .order = Qt::AscendingOrder,
-                         .scopes = {kAllItems, kUnreportedItems, kUnpaidItems, kDifferenceItems}})
+                         .order = Qt::AscendingOrder})
 {
     start();
 }
@@ -59,15 +44,6 @@ EmptyText ClearingPanel::emptyText() const
     if (filter() != kAllItems)
         return {EmptyText::Kind::AllDone, tr("No such items."), {}, tr("Show all items")};
     return {EmptyText::Kind::AllDone, tr("No open items."), tr("Every provider's clearing balance is zero."), {}};
-}
-
-void ClearingPanel::retranslate()
-{
-    scopes()->setWord(kAllItems, tr("All"));
-    scopes()->setWord(kUnreportedItems, tr("Not reported"));
-    scopes()->setWord(kUnpaidItems, tr("Not received"));
-    scopes()->setWord(kDifferenceItems, tr("Differences"));
-    scopes()->setAccessibleName(tr("Clearing filter"));
 }
 
 } // namespace tekil::ui::reconciliation

@@ -4,6 +4,7 @@
 #include "sql_console.h"
 #include "ui/pages/books/reconciliation/imports/preview_pane.h"
 #include "ui/pages/books/reconciliation/mapping/mapping_dialog.h"
+#include "ui/records/cases/case_requests.h"
 #include "ui/records/files/file_words.h"
 #include "ui/records/files/stored_reason.h"
 #include "ui/toolkit/db/list_query.h"
@@ -14,13 +15,15 @@
 #include "ui/toolkit/widgets/tables/record_table.h"
 #include "ui/toolkit/widgets/tables/record_view.h"
 #include "ui/toolkit/widgets/text/format.h"
+#include "ui/toolkit/widgets/text/role_words.h"
 #include "ui/toolkit/widgets/theme/tekil_style.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
-#include <QEvent>
 #include <QProgressBar>
 
+#include <QFileDialog>
+#include <QFileInfo>
 #include <utility>
 
 namespace tekil::ui::reconciliation {
@@ -40,15 +43,16 @@ QString megabytes(qint64 bytes)
 } // namespace
 
 ImportPanel::ImportPanel(Session* session, QWidget* parent)
-    : DeskPage(parent), m_session(session), m_title(new Label({}, Face::Block, QFont::DemiBold)),
+    : DeskPage(parent), m_session(session), m_header(this), m_title(new Label({}, Face::Block, QFont::DemiBold)),
       m_phase(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_raw(new Label({}, Face::Mono)),
       m_progress(new QProgressBar), m_progressRow(new QWidget), m_choices(new QWidget), m_tablePlace(new QWidget),
       m_provider(new QComboBox), m_profile(new QComboBox), m_sheet(new QComboBox),
-      m_providerLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_profileLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_sheetLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_again(new Button({})),
-      m_band(new MessageBand(MessageBand::Kind::Quiet)), m_map(m_band->addButton({})),
-      m_parts(new ScopeChips({kLines, kRejects})), m_acts(new ActionBar), m_pane(new PreviewPane)
+      m_providerLabel(new Label(tr("Provider"), Face::Second, QFont::Normal, Ink::Second)),
+      m_profileLabel(new Label(tr("Profile"), Face::Second, QFont::Normal, Ink::Second)),
+      m_sheetLabel(new Label(tr("Sheet"), Face::Second, QFont::Normal, Ink::Second)),
+      m_again(new Button(tr("Preview again"))), m_band(new MessageBand(MessageBand::Kind::Quiet)),
+      m_map(m_band->addButton(tr("Map columns…"))), m_parts(new ScopeChips({{kLines, {}}, {kRejects, {}}})),
+      m_acts(new ActionBar), m_pane(new PreviewPane)
 {
     build();
     makeTable();
@@ -71,7 +75,16 @@ ImportPanel::ImportPanel(Session* session, QWidget* parent)
         makeTable();
         showRows();
     });
-    retranslate();
+    m_sheet->setAccessibleName(tr("Sheet"));
+    m_provider->setAccessibleName(tr("Provider"));
+    m_profile->setAccessibleName(tr("Profile"));
+    m_parts->setAccessibleName(tr("Row filter"));
+    for (QComboBox* box : {m_provider, m_profile, m_sheet})
+        box->addItem(tr("Auto-detect"));
+    showHead();
+    showRows();
+    showActs();
+    resume();
 }
 
 ImportPanel::~ImportPanel()
@@ -84,6 +97,10 @@ void ImportPanel::build()
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
+    m_header.title->setText(word());
+    m_header.columns->hide();
+    m_header.exportButton->hide();
+    column->addWidget(m_header.widget);
     auto* head = new QVBoxLayout;
     head->setContentsMargins(px(16), px(12), px(16), px(12));
     head->setSpacing(px(8));
@@ -123,12 +140,16 @@ void ImportPanel::build()
     column->addWidget(m_raw);
     column->addStretch(0);
     m_acts->add(u"import"_s, {})->setWeight(Button::Weight::Primary);
-    for (const QString& act : {u"map"_s, u"release"_s, u"file"_s, u"stop"_s, u"close"_s})
-        m_acts->add(act, {});
+    for (const auto& [id, label] : {std::pair(u"map"_s, m_map->text()),
+                                    {u"release"_s, tr("Request approval…")},
+                                    {u"file"_s, tr("Show file")},
+                                    {u"stop"_s, tr("Stop")},
+                                    {u"close"_s, {}}})
+        m_acts->add(id, label);
     column->addWidget(m_acts);
 }
 
-// Made anew for other columns, and after a change of language.
+// Made anew for other columns.
 void ImportPanel::makeTable()
 {
     delete m_table;
@@ -151,8 +172,31 @@ void ImportPanel::makeTable()
     m_raw->hide();
 }
 
-void ImportPanel::take(const QStringList& paths)
+FileOffer ImportPanel::offerFor(const QStringList& paths) const
 {
+    const QString why = whyNot(m_session->facts().role, u"operations"_s);
+    if (!why.isEmpty())
+        return {false, why};
+    if (std::any_of(paths.begin(), paths.end(), [](const QString& path) { return !QFileInfo(path).isFile(); }))
+        return {false, tr("Folders cannot be imported. Drop files instead.")};
+    return {true, tr("Drop to import %n files", nullptr, static_cast<int>(paths.size()))};
+}
+
+void ImportPanel::chooseFiles()
+{
+    if (!offerFor({}).isTaken)
+        return;
+    auto* chooser = new QFileDialog(window(), tr("Import settlement files"));
+    chooser->setLabelText(QFileDialog::Accept, tr("Preview"));
+    chooser->setAttribute(Qt::WA_DeleteOnClose);
+    chooser->setFileMode(QFileDialog::ExistingFiles);
+    connect(chooser, &QFileDialog::filesSelected, this, &ImportPanel::takeFiles);
+    chooser->open();
+}
+
+void ImportPanel::takeFiles(const QStringList& paths)
+{
+    Q_EMIT recordWanted(id(), {});
     m_waiting += paths;
     if (m_stage == Stage::Idle || m_stage == Stage::Ended)
         next();
@@ -205,7 +249,9 @@ void ImportPanel::setStage(Stage stage)
     showActs();
     if (stage == Stage::Looked && m_lastChoice)
         std::exchange(m_lastChoice, nullptr)->setFocus();
-    Q_EMIT stageChanged();
+    Q_EMIT badgeChanged(); // its tab comes and goes
+    if (stage == Stage::Idle && isVisible())
+        Q_EMIT listWanted(u"reconciliation"_s, {});
     Q_EMIT statusChanged();
 }
 
@@ -542,11 +588,12 @@ void ImportPanel::act(const QString& id)
     else if (id == u"map"_s)
         mapColumns();
     else if (id == u"release"_s)
-        Q_EMIT releaseWanted(m_fileId, m_name, m_report.provider);
+        requestOfFile(m_session, u"apply_settlement"_s, m_fileId, m_name, m_report.provider, this,
+                      [this](const QString& request) { Q_EMIT recordWanted(u"approvals"_s, request); });
     else if (id == u"file"_s)
         Q_EMIT recordWanted(u"reconciliation"_s, u"file/%1"_s.arg(m_fileId));
     else if (id == u"stop"_s)
-        stop();
+        stopJob();
     else
         leave();
 }
@@ -560,7 +607,7 @@ void ImportPanel::leave()
     next();
 }
 
-void ImportPanel::stop()
+void ImportPanel::stopJob()
 {
     if (m_stage == Stage::Sending) {
         m_session->files().cancel();
@@ -610,42 +657,6 @@ void ImportPanel::focusContent()
         m_table->setFocus(Qt::ShortcutFocusReason);
     else
         m_acts->setFocus(Qt::ShortcutFocusReason);
-}
-
-void ImportPanel::retranslate()
-{
-    m_providerLabel->setText(tr("Provider"));
-    m_profileLabel->setText(tr("Profile"));
-    m_sheetLabel->setText(tr("Sheet"));
-    m_sheet->setAccessibleName(tr("Sheet"));
-    m_map->setText(tr("Map columns…"));
-    m_acts->button(u"map"_s)->setText(m_map->text());
-    m_again->setText(tr("Preview again"));
-    for (QComboBox* box : {m_provider, m_profile, m_sheet}) {
-        if (box->count() == 0)
-            box->addItem({});
-        box->setItemText(0, tr("Auto-detect"));
-    }
-    m_provider->setAccessibleName(tr("Provider"));
-    m_profile->setAccessibleName(tr("Profile"));
-    m_parts->setAccessibleName(tr("Row filter"));
-    m_acts->button(u"release"_s)->setText(tr("Request approval…"));
-    m_acts->button(u"file"_s)->setText(tr("Show file"));
-    m_acts->button(u"stop"_s)->setText(tr("Stop"));
-    showHead();
-    showRows();
-    showActs();
-}
-
-void ImportPanel::changeEvent(QEvent* event)
-{
-    DeskPage::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    makeTable();
-    retranslate();
-    if (m_report.read > 0)
-        m_pane->setReport(m_report, m_job.isImport);
 }
 
 } // namespace tekil::ui::reconciliation

@@ -4,6 +4,7 @@
 #include "ui/pages/books/reconciliation/imports/import_job.h"
 #include "ui/pages/books/reconciliation/imports/preview_model.h"
 #include "ui/toolkit/db/file_sender.h"
+#include "ui/toolkit/lists/page_header.h"
 #include "ui/toolkit/lists/scope_chips.h"
 #include "ui/toolkit/page/desk_page.h"
 #include "ui/toolkit/widgets/panels/message_band.h"
@@ -40,8 +41,11 @@ public:
     };
     Stage stage() const { return m_stage; }
 
-    void take(const QStringList& paths); // one after the other
-    void resume(); // what this person was at, perhaps in another window
+    bool hasTab() const override { return m_stage != Stage::Idle; }
+    bool takesFiles() const override { return true; }
+    FileOffer offerFor(const QStringList& paths) const override;
+    void takeFiles(const QStringList& paths) override; // one after the other
+    void chooseFiles() override;
 
     QWidget* inspector() override;
     QStringList statusParts() const override;
@@ -59,19 +63,13 @@ public:
     const FileReport& report() const { return m_report; }
     QString phaseText() const;
     std::optional<PageJob> job() const override;
-    void stop(); // what is sent, looked at or imported
-
-Q_SIGNALS:
-    void stageChanged();
-    void releaseWanted(qint64 fileId, const QString& fileName, const QString& provider);
-
-protected:
-    void changeEvent(QEvent* event) override;
+    void stopJob() override; // what is sent, looked at or imported
 
 private:
     void build();
     void makeTable();
     void next();
+    void resume(); // the operator's last import, perhaps from another window
     void setStage(Stage stage);
     void onProgress(const FileProgress& progress);
     void onSent(const FileEnd& end);
@@ -93,9 +91,9 @@ private:
     void showActs();
     void act(const QString& id);
     void leave();
-    void retranslate();
 
     Session* m_session;
+    PageHeader m_header;
     Stage m_stage = Stage::Idle;
     QStringList m_waiting; // files that come after this one
     QString m_name, m_uploadId;

@@ -1,4 +1,3 @@
-// Column by column, in the order of sql/console/uploads.
 #include "ui/pages/books/reconciliation/profiles/profile_record.h"
 
 #include "sql_console.h"
@@ -20,27 +19,6 @@ struct Words {
 
 } // namespace
 
-QVector<Column> profileColumns()
-{
-    const auto word = [](const char* text) { return QCoreApplication::translate("ProfileColumns", text); };
-    QVector<Column> columns{
-        {u"name"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "Profile")), ColumnKind::Text, 190, true, false, false},
-        {u"state"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "Status")), ColumnKind::State, 150},
-        {u"title"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "Description")), ColumnKind::Text, 260},
-        {u"version"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "Version")), ColumnKind::Number, 72},
-        {u"by"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "Changed by")), ColumnKind::Person, 110},
-    };
-    columns[2].secondary = true;
-    columns[3].dropOrder = 2;
-    columns[4].dropOrder = 1;
-    return columns;
-}
-
-Query profilesQuery()
-{
-    return statement(sql::console::uploads::profiles);
-}
-
 Query profileQuery(const QString& name)
 {
     return statement(sql::console::uploads::profile, {{u":name"_s, name}});
@@ -51,16 +29,16 @@ QVector<SettlementProfile> profilesOf(const Rows& rows)
     QVector<SettlementProfile> profiles;
     for (const Row& row : rows) {
         SettlementProfile profile;
-        profile.name = row.text(0);
-        profile.title = row.text(1);
-        profile.version = static_cast<int>(row.int64(2));
-        profile.state = row.text(4);
-        profile.problem = StoredReason::fromColumns(row.text(5), row.text(8));
-        profile.changedBy = row.text(6);
-        profile.changedUs = row.int64(7);
-        if (row.size() > 9) {
-            profile.content = row.text(9);
-            profile.engineRuns = row.boolean(10);
+        profile.name = row.text("name");
+        profile.title = row.text("title");
+        profile.version = static_cast<int>(row.int64("version"));
+        profile.state = row.text("state");
+        profile.problem = StoredReason::fromColumns(row.text("problem"), row.text("reason"));
+        profile.changedBy = row.text("changed_by");
+        profile.changedUs = row.int64("changed_us");
+        if (row.has("content")) {
+            profile.content = row.text("content");
+            profile.engineRuns = row.boolean("engine_runs");
         }
         profiles << profile;
     }
@@ -87,15 +65,24 @@ StateWord verdictWord(const SettlementProfile& profile)
     return {Shape::Waiting, Words::tr("Not validated"), profile.state};
 }
 
-RecordRow profileRow(const Row& row)
+ListDeclaration profileList()
 {
-    const SettlementProfile profile = profilesOf({row}).front();
-    return {profile.name,
-            {},
-            {profile.name, QVariant::fromValue(verdictWord(profile)),
-             profile.title.isEmpty() ? QVariant() : QVariant(profile.title),
-             profile.isShipped() ? QVariant() : QVariant(qint64(profile.version)),
-             profile.changedBy.isEmpty() ? QVariant() : QVariant(profile.changedBy)}};
+    using enum ColumnKind;
+    const auto cells = [](const Row& row) -> Cells {
+        const SettlementProfile profile = profilesOf({row}).front();
+        return {{"state", verdictWord(profile)},
+                {"title", profile.title},
+                {"version", profile.isShipped() ? QVariant() : qint64{profile.version}},
+                {"by", profile.changedBy}};
+    };
+    return {.statement = ListQuery(sql::console::uploads::profiles),
+            .columns = {Column{u"name"_s, Words::tr("Profile"), Text, 190}.pinned(),
+                        Column{u"state"_s, Words::tr("Status"), State, 150},
+                        Column{u"title"_s, Words::tr("Description"), Text, 260}.quiet(),
+                        Column{u"version"_s, Words::tr("Version"), Number, 72}.dropped(2),
+                        Column{u"by"_s, Words::tr("Changed by"), Person, 110}.dropped(1)},
+            .id = "name",
+            .cells = cells};
 }
 
 } // namespace tekil::ui::reconciliation

@@ -4,6 +4,7 @@
 #include "ui/records/files/stored_reason.h"
 #include "ui/toolkit/db/acts.h"
 #include "ui/toolkit/db/keyset_model.h"
+#include "ui/toolkit/db/list_declaration.h"
 #include "ui/toolkit/db/session.h"
 
 namespace tekil::ui::reconciliation {
@@ -21,7 +22,6 @@ struct SettlementProfile {
     friend bool operator==(const SettlementProfile&, const SettlementProfile&) = default;
 };
 
-Query profilesQuery();
 Query profileQuery(const QString& name);
 QVector<SettlementProfile> profilesOf(const Rows& rows);
 
@@ -30,7 +30,6 @@ Act saveProfileAct(const QString& name, const QString& content, int version);
 
 StateWord verdictWord(const SettlementProfile& profile);
 
-QVector<Column> profileColumns();
-RecordRow profileRow(const Row& row);
+ListDeclaration profileList();
 
 } // namespace tekil::ui::reconciliation

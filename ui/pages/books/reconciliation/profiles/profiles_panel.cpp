@@ -3,7 +3,6 @@
 
 #include "ui/pages/books/reconciliation/profiles/profile_dialog.h"
 #include "ui/pages/books/reconciliation/profiles/profile_text.h"
-#include "ui/toolkit/db/short_list_source.h"
 #include "ui/toolkit/texts/act_words.h"
 #include "ui/toolkit/widgets/text/format.h"
 
@@ -25,7 +24,8 @@ ProfileDetail::ProfileDetail(Session* session)
     m_problem->setWordWrap(true);
     m_problem->setSelectable();
     m_text->setReadOnly(true);
-    retranslate();
+    m_text->setAccessibleName(tr("Profile definition"));
+    present();
 }
 
 void ProfileDetail::received(const Answer& answer)
@@ -34,14 +34,13 @@ void ProfileDetail::received(const Answer& answer)
     if (!found.isEmpty() && m_record == found.front())
         return showBody();
     m_record = found.isEmpty() ? std::nullopt : std::optional(found.front());
-    retranslate();
+    present();
     Q_EMIT changed();
 }
 
-void ProfileDetail::retranslate()
+void ProfileDetail::present()
 {
     const std::optional<SettlementProfile>& profile = m_record;
-    m_text->setAccessibleName(tr("Profile definition"));
     if (!profile)
         return showNotice(tr("No profile selected."), tr("Select one in the list."));
     showBody();
@@ -59,11 +58,9 @@ void ProfileDetail::retranslate()
 
 ProfilesPanel::ProfilesPanel(Session* session)
     : ListPage(session, {.id = u"profiles"_s,
-                         .columns = profileColumns,
-                         .source = new ShortListSource(
-                             session, [] { return QVector{profilesQuery()}; }, profileRow),
+                         .source = new ListSource(session, profileList()),
                          .detail = new ProfileDetail(session),
-                         .actions = {u"edit"_s, u"new"_s}})
+                         .actions = {{u"edit"_s, tr("Edit…")}, {u"new"_s, tr("Duplicate…")}}})
 {
     // An edit starts from the current version, even while the inspector is closed.
     connect(model(), &RecordModel::dataChanged, detail(), &DetailView::refresh);
@@ -103,12 +100,6 @@ void ProfilesPanel::updateActions()
                       : !profile             ? tr("Select a profile.")
                       : profile->isShipped() ? tr("Built-in profiles cannot be edited. Duplicate it first.")
                                              : QString());
-}
-
-void ProfilesPanel::retranslate()
-{
-    acts()->button(u"edit"_s)->setText(tr("Edit…"));
-    acts()->button(u"new"_s)->setText(tr("Duplicate…"));
 }
 
 } // namespace tekil::ui::reconciliation

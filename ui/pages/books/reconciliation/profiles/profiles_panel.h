@@ -19,7 +19,7 @@ public:
 private:
     QVector<Query> queries() const override { return {profileQuery(recordId())}; }
     void received(const Answer& answer) override;
-    void retranslate() override;
+    void present();
 
     std::optional<SettlementProfile> m_record;
     Label* m_problem;
@@ -32,11 +32,11 @@ public:
     explicit ProfilesPanel(Session* session);
 
     QString word() const override { return tr("Profiles"); }
+    bool hasTab() const override { return false; }
     ProfileDetail* detail() const { return static_cast<ProfileDetail*>(spec().detail); }
 
 private:
     EmptyText emptyText() const override;
-    void retranslate() override;
     void updateActions() override;
     void trigger(const QString& action) override;
 };
