@@ -160,7 +160,47 @@ begin
         operations := array(select coalesce(e ->> 'operationId', e ->> 'withdrawalId')::uuid
                               from jsonb_array_elements(held.effect -> 'ends') e);
     end if;
+    perform tekil.try_settlement_postings(held, posted_by);
     return operations;
+end
+$$;
+
+-- Posts what tekil.clear_settlements would post after the action: a released file's fees, and the payouts that the
+-- action has made due. It takes the same locks, and fails if an engine has them.
+create or replace function tekil.try_settlement_postings(held tekil.action_request, posted_by text) returns void
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    file tekil.settlement_file;
+    due tekil.clearing_payout;
+begin
+    if held.kind = 'apply_settlement' then
+        select * into file from tekil.settlement_file f
+         where f.file_id = held.object_id::bigint and f.cleared_line is not null and f.state = 'imported';
+        if found then
+            perform tekil.take_posting_turn(file.provider_id);
+            perform tekil.clear_file(file, 2000, posted_by);
+        end if;
+    end if;
+    for due in select c.* from tekil.clearing_payout c join tekil.payout p using (payout_id)
+                where c.is_due and tekil.is_own_row(c.xmin) order by p.pays_on, p.payout_id loop
+        perform tekil.take_posting_turn(p.provider_id) from tekil.payout p where p.payout_id = due.payout_id;
+        perform tekil.clear_payout(due, posted_by);
+    end loop;
+end
+$$;
+
+-- The locks under which one transaction at a time posts for a provider.
+create or replace function tekil.take_posting_turn(provider bigint) returns void
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+begin
+    if not pg_try_advisory_xact_lock('tekil.settlement_posting'::regclass::oid::int, provider::int)
+       or not exists (select from tekil.books_turn for share skip locked) then
+        raise exception 'an engine is posting for this provider' using errcode = '55P03';
+    end if;
 end
 $$;
 

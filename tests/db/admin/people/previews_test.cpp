@@ -362,7 +362,14 @@ class PreviewsTest : public QObject {
     }
 
     // As engines would, with a provider that confirms every call.
-    static void execute(Treasury& shop, const Ask& ask, const Said& request)
+    static // Engines post fees and payouts some time after the action that makes them due.
+void postSettlements(Treasury& shop)
+{
+    while (shop.books.sql("select tekil.clear_settlements(gen_random_uuid(), 100)") == "t") {
+    }
+}
+
+void execute(Treasury& shop, const Ask& ask, const Said& request)
     {
         ShopBooks& books = shop.books;
         books.sql("update tekil.provider_attempt set send_before = clock_timestamp()");
@@ -408,6 +415,7 @@ private Q_SLOTS:
         QFETCH(const QByteArray, name);
         Treasury shop;
         const Ask ask = scenes().at(name.toStdString())(shop);
+        postSettlements(shop);
         const Snapshot before = snapshotOf(shop);
         QJsonObject preview = shop.books.preview(shop.books.as("fin2"), ask);
         QVERIFY2(preview.contains("effectHash"_L1), QJsonDocument(preview).toJson());
@@ -425,6 +433,7 @@ private Q_SLOTS:
         const Said decided = shop.books.decide("fin1", request);
         QVERIFY2(decided.state == "approved", (request.code + ' ' + decided.code).c_str());
         execute(shop, ask, request);
+        postSettlements(shop);
         const QStringList changed = changesBetween(before, snapshotOf(shop));
         QVERIFY(!changed.isEmpty());
         QVERIFY2(previewed == changed,
