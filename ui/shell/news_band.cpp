@@ -24,7 +24,7 @@ void NewsBand::add(const QString& pageId, const News& news)
 {
     m_items.removeIf([&](const Item& item) { return item.page == pageId && item.news.id == news.id; });
     if (!news.sentence.isEmpty()) // else it only ends the earlier notice
-        m_items << Item{pageId, news};
+        m_items.insert(isSuccess(news.kind) ? 0 : m_items.size(), {pageId, news}); // the latest success comes first
     std::ranges::stable_partition(m_items, [](const Item& item) { return !isSuccess(item.news.kind); });
     if (isSuccess(news.kind))
         expiry()->start();

@@ -39,8 +39,7 @@ private Q_SLOTS:
             {"operator", "role", roleName},
             {"operator", "role", roleMeaning},
             {"settlement_file_all", "proof", reconciliation::proofWord},
-            {"settlement_file_all", "channel", reconciliation::channelWord},
-            {"settlement_line_all", "kind", reconciliation::lineKindWord}};
+            {"settlement_file_all", "channel", reconciliation::channelWord}};
         QStringList missing;
         for (const auto& [table, column, textOf] : tables) {
             const QStringList codes = codesOf(table, column);

@@ -154,6 +154,8 @@ private Q_SLOTS:
         NewsBand* band = m_window->newsBand();
         for (int i = 0; i < 6; ++i)
             band->add(u"approvals"_s, {QString::number(i), MessageBand::Kind::Quiet, u"Done"_s, {}});
+        band->add(u"approvals"_s, {u"6"_s, MessageBand::Kind::Quiet, u"Done last"_s, {}});
+        QCOMPARE(band->sentence(), u"Done last"_s);
         band->add(u"approvals"_s, {u"7"_s, MessageBand::Kind::Warning, u"Sent back"_s, {}});
         QCOMPARE(band->sentence(), u"Sent back"_s);
         runOut(band->expiry());

@@ -33,6 +33,16 @@ class PartsTest : public QObject {
 private Q_SLOTS:
     void init() { setFormatter(Formatter(Language::English, QTimeZone("Europe/Istanbul"))); }
 
+    void aButtonMakesRoomForALaterIconAndKey()
+    {
+        Button button(u"Import settlement files"_s);
+        const int plain = button.sizeHint().width();
+        button.setLineIcon(Icon::Import);
+        const int withIcon = button.sizeHint().width();
+        button.setKeyCap(u"Ctrl+O"_s);
+        QVERIFY(plain < withIcon && withIcon < button.sizeHint().width());
+    }
+
     void theDiagramKnowsTakenOpenAndClosedWays()
     {
         using S = PaymentState;

@@ -29,16 +29,20 @@ void Button::setWeight(Weight weight)
 void Button::setLineIcon(Icon icon)
 {
     m_icon = icon;
-    updateGeometry();
-    update();
+    measureAgain();
 }
 
 void Button::setKeyCap(const QString& key)
 {
     m_keyCap = key;
     setShortcut(QKeySequence(key));
-    updateGeometry();
-    update();
+    measureAgain();
+}
+
+// QPushButton keeps its size hint until its text or its own icon is set.
+void Button::measureAgain()
+{
+    setIcon(icon());
 }
 
 IconButton::IconButton(Icon icon, const QString& word, QWidget* parent) : QAbstractButton(parent), m_icon(icon)

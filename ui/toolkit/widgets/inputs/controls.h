@@ -28,6 +28,8 @@ public:
     QString keyCap() const { return m_keyCap; }
 
 private:
+    void measureAgain();
+
     Weight m_weight = Weight::Plain;
     Icon m_icon = Icon::None;
     QString m_keyCap;
