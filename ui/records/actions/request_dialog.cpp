@@ -449,13 +449,21 @@ void RequestDialog::askPreview()
                                       [this](const Answer& got) { takeAnswer(got); });
 }
 
+// The operator chose the amount for the payment as it was. After another refund, a new preview would repeat that one.
+bool RequestDialog::isOvertakenRefund(const QJsonObject& preview) const
+{
+    return m_kind == u"reverse_payment"_s
+           && preview[u"before"_s][u"leftMinor"_s].toInteger(m_subject.leftMinor) < m_subject.leftMinor;
+}
+
 // A preview counts only together with its dry run, so that nothing is requested before all of it is shown.
 void RequestDialog::takeAnswer(const Answer& got)
 {
     const bool hasFailed = got.failed() || got.rows.front().isEmpty();
     const QJsonObject answer = hasFailed ? QJsonObject()
                                          : QJsonDocument::fromJson(got.rows.front().front().text(0).toUtf8()).object();
-    if (answer.contains(u"effectHash"_s)) {
+    const bool isOvertaken = isOvertakenRefund(answer);
+    if (answer.contains(u"effectHash"_s) && !isOvertaken) {
         const QString key = answer[u"effectHash"_s].toString() + (dependsOnReason() ? wanted().reasonCode : QString());
         return m_dryRun->run(changesQuery(wanted()), key,
                              [this, answer, key] { takePreview(m_dryRun->addTo(answer, key)); });
@@ -465,6 +473,9 @@ void RequestDialog::takeAnswer(const Answer& got)
     if (hasFailed)
         band()->setText(tr("Could not load the preview."),
                         got.failed() ? QString::fromStdString(got.error->detail) : QString());
+    else if (isOvertaken)
+        band()->setText(tr("The refundable amount has gone down since this form was opened."),
+                        tr("Someone may have made this refund already. Close the form and check the payment."));
     else
         takeRefusal(answer);
     band()->setKind(MessageBand::Kind::Failed);

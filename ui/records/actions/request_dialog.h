@@ -104,6 +104,7 @@ private:
     void onEvidence();
     void resetPreview();
     void askPreview();
+    bool isOvertakenRefund(const QJsonObject& preview) const;
     void takeAnswer(const Answer& got);
     void takePreview(const QJsonObject& preview);
     void takeRefusal(const QJsonObject& refusal);
