@@ -22,7 +22,8 @@ problem as materialized (
     select case when g.is_many then p.key else s.problem end collate "C" as id, p.key, p.opened_at, p.last_at, p.is_critical,
            p.is_referred, case when g.is_many then p.items else 1 end as count, s.item_id as subject_id, r.item_id as request_id,
            case when g.is_many and s.kind <> 'message' then p.opened_at + interval '4 hours' else p.deadline_at end as deadline_at,
-           case when g.is_many then p.sum_minor else coalesce(s.amount_minor, r.amount_minor) end as amount_minor,
+           case when g.is_many then p.sum_minor when r.cause = 'reverse_payment' then r.amount_minor
+                else coalesce(s.amount_minor, r.amount_minor) end as amount_minor,
            coalesce(s.currency, r.currency) as currency, coalesce(s.exponent, r.exponent) as exponent, s.kind, s.cause, s.detail,
            s.reference, s.merchant, s.provider, s.idempotency_key,
            coalesce(r.step, s.step) as step, coalesce(r.role, s.role) as role,

@@ -235,6 +235,10 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
             when r.effect ? 'payouts'
                 then jsonb_build_object('payouts', jsonb_path_query_array(r.effect, '$.payouts[*].reference'))
             when r.effect ? 'caseKind' then jsonb_build_object('caseKind', r.effect -> 'caseKind')
+            when r.kind in ('change_account', 'fund_account') and r.object_id ~ '^[0-9]{1,18}$'
+                then r.effect -> 'setup' || jsonb_strip_nulls(jsonb_build_object('holder', (
+                    select a.owner_name from console.account a
+                     where a.account_id = substring(r.object_id from '^[0-9]{1,18}$')::bigint)))
             else r.effect -> 'setup' end as about,
        y.withdrawal_id,
        r.state = 'sent_back' and (select true from tekil.returned_request b where b.request_id = r.request_id) is true as is_returned

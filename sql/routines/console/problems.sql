@@ -247,7 +247,10 @@ begin
                    ('referral', 'answer_support', 7, '4 hours')) k (kind, step, rank, time_allowed) using (kind)
     union all
     select 'request', w.object_id, w.payment_id, w.opened_at, r.expires_at, w.amount_minor, w.currency, w.merchant_id,
-           w.provider_id, w.reference, null, r.kind, r.kind,
+           w.provider_id,
+           case when r.effect ? 'setup' then (select concat_ws(' · ', x.about ->> 'name', x.about ->> 'holder')
+                                                from console.action_request x where x.request_id = r.request_id)
+                else w.reference end, null, r.kind, r.kind,
            case when r.state = 'sent_back' then case when a.is_mine then 'revise' else 'await_requester' end
                 when r.state <> 'pending' then 'executing' when a.may_decide then 'approve' else 'await_approval' end,
            coalesce(case (select k.object from tekil.action_kind k where k.kind = r.kind)

@@ -78,6 +78,8 @@ QString invoiceOr(const RequestHead& head)
         return metricTitle(metric);
     if (object == ActionObject::Limit)
         return limitTitle(head.objectId);
+    if (const QString holder = head.about[u"holder"_s].toString(); !holder.isEmpty())
+        return Words::tr("account %1 of %2").arg(head.objectId, holder);
     if (head.kind.endsWith(u"_account"_s))
         return Words::tr("account %1").arg(head.objectId);
     return head.about[u"name"_s].toString(head.objectId);

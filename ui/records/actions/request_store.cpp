@@ -216,7 +216,7 @@ Act requestAct(const Wanted& wanted, const QJsonObject& preview, const QString& 
                        {u":reason_code"_s, wanted.reasonCode},
                        {u":reason"_s, wanted.reason},
                        {u":evidence"_s, evidenceJson(wanted.evidence)}}),
-            what};
+            what, submittedText()};
 }
 
 Act decideAct(const RequestHead& head, const QString& decision, const QString& reason)

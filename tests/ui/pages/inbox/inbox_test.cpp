@@ -476,6 +476,65 @@ private Q_SLOTS:
         QCOMPARE(sql("select shown_status from console.record where kind = 'payment'"), "PartlyRefunded");
     }
 
+    // An amount is chosen for the payment as the operator saw it, so no refund form outlives another refund.
+    void aRefundFormIsBlockedOnceAnotherRefundIsMade_data()
+    {
+        QTest::addColumn<bool>("isRepeat");
+        QTest::addColumn<QString>("proof");
+        QTest::addColumn<bool>("isPaused");
+        QTest::newRow("refund again") << true << u"refunded"_s << false;
+        QTest::newRow("the other refund is Unknown") << true << u"unknown"_s << false;
+        QTest::newRow("a first refund") << false << u"refunded"_s << false;
+        QTest::newRow("opened from an outdated panel") << true << u"refunded"_s << true;
+    }
+    void aRefundFormIsBlockedOnceAnotherRefundIsMade()
+    {
+        QFETCH(bool, isRepeat);
+        QFETCH(QString, proof);
+        QFETCH(bool, isPaused);
+        const std::string payment = seed().payment("Completed", "45502");
+        isRepeat ? refunded(payment, 25'780, "declined") : refer(payment);
+        signIn(u"operations1"_s);
+        select(problems().front());
+        if (isPaused) {
+            m_window->session()->setPaused(true);
+            refunded(payment, 25'780, proof.toStdString());
+        }
+        recordIn(m_window)->acts()->run(u"reverse_payment"_s);
+        auto* form = openDialog<actions::RequestDialog>();
+        QVERIFY(form);
+        form->amountField()->setText(u"257.80"_s);
+        if (!isPaused) {
+            QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview(), kWait);
+            refunded(payment, 25'780, proof.toStdString());
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(form).contains(u"has gone down since"_s), kWait);
+        QVERIFY(!form->hasPreview());
+        QVERIFY(!form->actButton()->isEnabled());
+    }
+
+    void aRequestsRowShowsWhatIsToBeApproved()
+    {
+        const std::string payment = seed().payment("Completed", "45502");
+        refer(payment);
+        seed().request("operations2", "reverse_payment", payment, 1'250);
+        const std::string account = sql("select min(account_id) from tekil.account where kind = 'customer'");
+        sql("update tekil.account set owner_name = 'Holder One' where account_id = " + account);
+        QCOMPARE(sql("set session authorization admin1; select console.request_action(gen_random_uuid(), "
+                     "'fund_account', p ->> 'objectId', (p ->> 'objectVersion')::bigint, p ->> 'effectHash', 500, "
+                     "'setup', 'why', '{\"change\":\"fund\"}') ->> 'outcome' from console.preview_action("
+                     "'fund_account', '"
+                     + account + "', 500, '{\"change\":\"fund\"}') p"),
+                 "done");
+        signIn(u"finance1"_s, Scope::All);
+        QStringList rows;
+        for (const InboxProblem& problem : problems())
+            rows << amountText(problem.amount.value()) + u' ' + problemSubtitle(problem, 0);
+        rows.sort();
+        QCOMPARE(rows.value(0).section(u" · "_s, 0, 0), u"12.50 TRY Invoice 45502"_s);
+        QCOMPARE(rows.value(1), u"5.00 TRY %1 · Holder One"_s.arg(QString::fromStdString(account)));
+    }
+
     void aFailedRefundThatWasMadeAfterAllIsNotOfferedAgain()
     {
         const std::string payment = refunded(seed().payment("Completed", "45502"), 25'780, "declined");
