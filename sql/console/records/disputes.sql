@@ -16,7 +16,8 @@ select d.dispute_id::text, (select to_jsonb(r)::text from console.record r where
 --@ where operation
    and :operation::uuid in (d.dispute_id, d.operation_id)
 --@ where word
-   and (d.invoice_id like :word_prefix or starts_with(d.reference, :word))
+   and (d.invoice_id like :word_prefix or starts_with(d.reference, :word)
+        or ' ' || replace(d.reason, '_', ' ') ilike '% ' || :word_prefix)
 --@ where created
    and d.opened_us >= :created_from::bigint
    and d.opened_us < :created_before::bigint

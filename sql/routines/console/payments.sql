@@ -20,6 +20,7 @@ select p.operation_id, coalesce(p.stage, p.status) as status, p.amount_minor, p.
        (p.refund_held_minor, p.refunded_minor, p.charged_back_minor) <> (0, 0, 0) or p.captured_minor is not null
            or (select count(*) from tekil.reconciliation_case k where k.operation_id = p.operation_id) > 0
            or (select count(*) from tekil.dispute d where d.operation_id = p.operation_id) > 0
+           or (select count(*) from tekil.follow_up u where u.payment_id = p.operation_id and u.closed_at is null) > 0
            or p.unknown_reason is not null as may_cost_otherwise,
        p.stage, p.status as ledger_status, p.captured_minor
   from tekil.payment p

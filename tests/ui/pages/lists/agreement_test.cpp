@@ -118,6 +118,12 @@ private Q_SLOTS:
         QCOMPARE(cell(list(u"payments"_s), QString::fromStdString(smaller), u"amount"_s), u"700.00"_s);
         expectAgreement();
 
+        seed.approve("finance1", seed.request("operations1", "reverse_payment",
+                                              seed.payment("Completed", "failed refund", 9'900, "k5"), 300));
+        seed.executeActions();
+        seed.endRefunds("declined");
+        expectAgreement();
+
         sql("select tekil.reset_insights()"); // counting afresh gives the same
         expectAgreement();
     }
