@@ -39,6 +39,9 @@ ListSpec specOf(Session* session, const QString& list)
     ListSpec spec{.id = u"setup-"_s + list,
                   .source = new SetupSource(session, list),
                   .detail = new SetupDetail(session, list),
+                  .pageId = isSettings            ? list
+                            : list == u"merchant" ? u"setup"_s
+                                                  : u"providers"_s,
                   .listWidth = isSettings ? 0 : 320};
     if (isSettings)
         spec.adjustExport = exportOwnColumns;
@@ -63,11 +66,6 @@ SetupPage::SetupPage(Session* session, const QString& list) : ListPage(session, 
 MakePage setupPageMaker(const QString& list)
 {
     return [list](Session* session) { return new SetupPage(session, list); };
-}
-
-QString SetupPage::id() const
-{
-    return m_list == u"merchant" ? u"setup"_s : m_list == u"provider" ? u"providers"_s : m_list;
 }
 
 QString SetupPage::word() const

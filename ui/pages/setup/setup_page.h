@@ -12,7 +12,6 @@ class SetupPage : public ListPage {
 public:
     SetupPage(Session* session, const QString& list); // "merchant", "provider" or "settings"
 
-    QString id() const override; // "setup", "providers" or "settings"
     QString word() const override;
     QString termOf(int row, int column) const override;
     // Besides a filter: "provider:" and a name to open, or "revise:" and the id of a request that was sent back.

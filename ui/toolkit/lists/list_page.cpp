@@ -118,7 +118,7 @@ void ListPage::buildLayout()
         auto* whole = new QVBoxLayout(this);
         whole->setContentsMargins(0, 0, 0, 0);
         whole->setSpacing(0);
-        if (sharesRailEntry(m_spec.id)) // its tabs need the whole width
+        if (sharesRailEntry(ListPage::id())) // its tabs need the whole width
             whole->addWidget(m_header.widget);
         whole->addWidget(m_splitter, 1);
         m_header.columns->hide();

@@ -20,9 +20,10 @@ struct ListSpec {
     // OnWorkChanges: from sign-in, also while hidden, but only after Session::workChanged.
     enum class Reading : std::uint8_t { FromFirstShow, FromSignIn, OnWorkChanges };
 
-    QString id; // of the page, and of its stored columns and views
+    QString id; // of its stored columns and views, and of the page unless pageId is set
     ListSource* source; // the page takes ownership
     DetailView* detail; // likewise
+    QString pageId = {};
     QString sortColumn = {};
     Qt::SortOrder order = Qt::DescendingOrder;
     QVector<std::pair<QString, QString>> actions = {}; // each button below the table: its id and label
@@ -39,7 +40,7 @@ class ListPage : public DeskPage {
 public:
     ~ListPage() override;
 
-    QString id() const override { return m_spec.id; }
+    QString id() const override { return m_spec.pageId.isEmpty() ? m_spec.id : m_spec.pageId; }
     QWidget* inspector() override { return m_splitter ? nullptr : m_spec.detail; }
     QStringList statusParts() const override;
     void focusContent() override;

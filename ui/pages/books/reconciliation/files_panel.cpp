@@ -79,6 +79,7 @@ FilesPanel::FilesPanel(Session* session)
     : ListPage(session, {.id = u"files"_s,
                          .source = new ListSource(session, fileList()),
                          .detail = new FileDetail(session),
+                         .pageId = u"reconciliation"_s,
                          .sortColumn = u"imported"_s,
                          .actions = {{u"import"_s, tr("Import…")}, {u"profiles"_s, tr("Profiles")}},
                          .adjustExport = adjustFileExport})

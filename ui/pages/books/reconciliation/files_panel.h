@@ -13,7 +13,6 @@ class FilesPanel : public ListPage {
 public:
     explicit FilesPanel(Session* session);
 
-    QString id() const override { return QStringLiteral("reconciliation"); }
     bool finds() const override { return true; } // also cases
     void find(const QString& text, std::function<void(const FindAnswer&)> then) override;
     QString word() const override { return tr("Files"); }

@@ -11,6 +11,7 @@ MessagesPage::MessagesPage(Session* session)
     : ListPage(session, {.id = u"waiting_messages"_s,
                          .source = new MessageSource(session, MessageList::Waiting),
                          .detail = new MessageDetail(session),
+                         .pageId = u"messages"_s,
                          .sortColumn = u"next"_s,
                          .order = Qt::AscendingOrder,
                          .actions = {{u"retry"_s, tr("Retry now")}, {u"retryAll"_s, tr("Retry all matching…")}},

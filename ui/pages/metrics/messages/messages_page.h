@@ -13,7 +13,6 @@ class MessagesPage : public ListPage {
 public:
     explicit MessagesPage(Session* session);
 
-    QString id() const override { return QStringLiteral("messages"); }
     QString word() const override { return tr("Messages"); }
     Icon icon() const override { return Icon::Messages; }
     void refreshNow() override;
