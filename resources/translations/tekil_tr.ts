@@ -2696,6 +2696,10 @@
         <source>You withdrew the request.</source>
         <translation>Talebi geri çektiniz.</translation>
     </message>
+    <message>
+        <source>account %1 of %2</source>
+        <translation>hesap %1 (%2)</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -3352,7 +3356,7 @@
     </message>
     <message>
         <source>What happened</source>
-        <translation>Neler oldu</translation>
+        <translation>Olay</translation>
     </message>
     <message>
         <source>Outcome</source>
@@ -3817,7 +3821,7 @@
     </message>
     <message>
         <source>At risk</source>
-        <translation>Riskli tutar</translation>
+        <translation>Risk tutarı</translation>
     </message>
     <message>
         <source>Case type</source>
@@ -6304,7 +6308,7 @@
     </message>
     <message>
         <source>Entry</source>
-        <translation>Kayıt no</translation>
+        <translation>Tür</translation>
     </message>
     <message>
         <source>Record</source>
@@ -7225,7 +7229,7 @@
     </message>
     <message>
         <source>Closed</source>
-        <translation>Kapalı</translation>
+        <translation>Kapanan</translation>
     </message>
     <message>
         <source>Notes</source>
@@ -8993,7 +8997,7 @@
     </message>
     <message>
         <source>Refunded</source>
-        <translation>İade tutarı</translation>
+        <translation>İade edilen</translation>
     </message>
     <message>
         <source>Checkout</source>
@@ -15635,16 +15639,24 @@
         <translation>Başka bir veritabanı…</translation>
     </message>
     <message>
-        <source>Close the open form first.</source>
-        <translation>Önce açık formu kapatın.</translation>
-    </message>
-    <message>
         <source>Wait until the work in progress has finished.</source>
         <translation>Süren iş bitene kadar bekleyin.</translation>
     </message>
     <message>
         <source>Wait until the connection is back.</source>
         <translation>Bağlantı geri gelene kadar bekleyin.</translation>
+    </message>
+    <message>
+        <source>Close the open form or dialog first.</source>
+        <translation>Önce açık formu veya pencereyi kapatın.</translation>
+    </message>
+    <message>
+        <source>Close the Import tab first.</source>
+        <translation>Önce İçe aktarma sekmesini kapatın.</translation>
+    </message>
+    <message>
+        <source>Finish the work in the other window first.</source>
+        <translation>Önce diğer penceredeki işi bitirin.</translation>
     </message>
 </context>
 <context>
@@ -17660,12 +17672,20 @@
         <source>What the evidence says, and its source</source>
         <translation>Kanıtın içeriği ve kaynağı</translation>
     </message>
+    <message>
+        <source>The refundable amount has gone down since this form was opened.</source>
+        <translation>Bu form açıldığından beri iade edilebilir tutar azaldı.</translation>
+    </message>
+    <message>
+        <source>Someone may have made this refund already. Close the form and check the payment.</source>
+        <translation>Bu iade başkası tarafından yapılmış olabilir. Formu kapatın ve ödemeyi kontrol edin.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::actions::RequestSource</name>
     <message>
         <source>Request</source>
-        <translation>İstek</translation>
+        <translation>Talep</translation>
     </message>
     <message>
         <source>Invoice or requester</source>
@@ -20403,7 +20423,7 @@
     </message>
     <message>
         <source>Idempotency key</source>
-        <translation>Idempotency anahtarı</translation>
+        <translation>Anahtar</translation>
     </message>
     <message>
         <source>Merchant</source>
@@ -20431,7 +20451,7 @@
     </message>
     <message>
         <source>Refunded</source>
-        <translation>İade tutarı</translation>
+        <translation>İade edildi</translation>
     </message>
     <message>
         <source>Net paid</source>

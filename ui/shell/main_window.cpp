@@ -30,6 +30,7 @@
 #include <QShortcut>
 #include <QSplitter>
 
+#include <QToolTip>
 #include <algorithm>
 
 namespace tekil::ui {
@@ -73,7 +74,7 @@ MainWindow::MainWindow(const SignInPlace& place, const QString& login, EmbeddedE
     connect(&m_seconds, &QTimer::timeout, this, &MainWindow::tick);
     m_seconds.start(1000);
     addShortcut(u"Ctrl+Shift+D"_s, [] { toggleTheme(); }, this);
-    addShortcut(u"Ctrl+Shift+U"_s, [] { toggleZone(); }, this);
+    addShortcut(u"Ctrl+Shift+U"_s, [this] { changeZone(); }, this);
     addShortcut(u"F1"_s, [this] { HelpWindow::open(m_page ? m_page->id() : u"getting-started"_s); }, this);
     setMinimumSize(px(1024), px(640));
     if (!restoreGeometry(QSettings().value(u"window/geometry"_s).toByteArray()))
@@ -266,10 +267,33 @@ void MainWindow::begin()
 QString MainWindow::rebuildObstacle() const
 {
     if (hasOpenForm())
-        return tr("Close the open form first.");
-    if (busyPage() || (filePage() && filePage()->hasTab()) || !m_session->acts().isIdle())
+        return tr("Close the open form or dialog first.");
+    if (!m_page)
+        return {};
+    if (busyPage() || !m_session->acts().isIdle())
         return tr("Wait until the work in progress has finished.");
+    if (filePage() && filePage()->hasTab())
+        return tr("Close the Import tab first.");
     return m_session->state().reads() ? QString() : tr("Wait until the connection is back.");
+}
+
+// Language and time zone are shared by all windows. One that stayed behind would show times of two zones.
+QString MainWindow::formatterObstacle() const
+{
+    if (const QString own = rebuildObstacle(); !own.isEmpty())
+        return own;
+    const bool isAnyBusy = std::ranges::any_of(QApplication::topLevelWidgets(), [](const QWidget* widget) {
+        const auto* window = qobject_cast<const MainWindow*>(widget);
+        return window && !window->rebuildObstacle().isEmpty();
+    });
+    return isAnyBusy ? tr("Finish the work in the other window first.") : QString();
+}
+
+void MainWindow::changeZone()
+{
+    if (const QString obstacle = formatterObstacle(); !obstacle.isEmpty())
+        return QToolTip::showText(mapToGlobal(rect().center()), obstacle, this);
+    toggleZone();
 }
 
 // Pages take their texts, numbers and times when they are made. A window that cannot be rebuilt now tries each second.
@@ -762,9 +786,9 @@ void MainWindow::showPersonMenu(const QPoint& at)
     menu->addAction(currentTheme() == Theme::Light ? tr("Dark theme") : tr("Light theme"),
                     QKeySequence(u"Ctrl+Shift+D"_s), this, [] { toggleTheme(); });
     const bool turkish = formatter().language() == Language::Turkish;
-    const QString obstacle = rebuildObstacle();
+    const QString obstacle = formatterObstacle();
     for (QAction* action : {menu->addAction(formatter().zone() == QTimeZone::utc() ? tr("Local time") : tr("UTC time"),
-                                            QKeySequence(u"Ctrl+Shift+U"_s), this, [] { toggleZone(); }),
+                                            QKeySequence(u"Ctrl+Shift+U"_s), this, &MainWindow::changeZone),
                             menu->addAction(turkish ? u"English"_s : u"Türkçe"_s, this, [turkish] {
                                 setLanguage(turkish ? Language::English : Language::Turkish);
                             })})

@@ -101,6 +101,8 @@ private:
     void fillLockMenu(QMenu* menu);
     void buildFrame();
     QString rebuildObstacle() const;
+    QString formatterObstacle() const;
+    void changeZone();
     void followFormatter();
     QWidget* buildMiddle();
     void addPage(DeskPage* page);

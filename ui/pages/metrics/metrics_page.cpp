@@ -148,9 +148,26 @@ void MetricsPage::showFiltered(const QString& filter)
     viewChanged();
 }
 
+PagePlace MetricsPage::place() const
+{
+    const TimeRange custom = m_range->endsNow() ? TimeRange{} : m_range->range();
+    return {
+        u"%1 %2 %3 %4"_s.arg(m_breakdown->currentIndex()).arg(m_range->seconds()).arg(custom.from).arg(custom.until),
+        m_charts->expanded()};
+}
+
 void MetricsPage::goTo(const PagePlace& place)
 {
     m_charts->expand(place.record);
+    if (place.filter.isEmpty() || place == this->place())
+        return;
+    const QStringList parts = place.filter.split(u' ');
+    m_breakdown->setCurrentIndex(parts.front().toInt());
+    m_range->setSeconds(parts.value(1).toLongLong());
+    if (const TimeRange custom{parts.value(2).toLongLong(), parts.value(3).toLongLong()}; custom.seconds() > 0)
+        m_range->setCustom(custom);
+    m_zooms.clear();
+    viewChanged();
 }
 
 bool MetricsPage::clearFilter()

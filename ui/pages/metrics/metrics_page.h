@@ -23,7 +23,7 @@ public:
     // seconds.
     void showFiltered(const QString& filter) override;
     bool clearFilter() override; // zooms out one step, then shows all charts
-    PagePlace place() const override { return {{}, m_charts->expanded()}; }
+    PagePlace place() const override;
     void goTo(const PagePlace& place) override;
 
     const charts::MetricHistory& history() const { return m_history; }

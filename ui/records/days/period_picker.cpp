@@ -51,6 +51,21 @@ void PeriodPicker::choose(Preset preset)
     Q_EMIT chosen();
 }
 
+QString PeriodPicker::choice() const
+{
+    return QStringList{QString::number(m_preset->currentIndex()), m_first.toString(Qt::ISODate),
+                       m_last.toString(Qt::ISODate)}
+        .join(u' ');
+}
+
+void PeriodPicker::restore(const QString& choice)
+{
+    const QStringList parts = choice.split(u' ');
+    m_first = QDate::fromString(parts.value(1), Qt::ISODate);
+    m_last = QDate::fromString(parts.value(2), Qt::ISODate);
+    choose(static_cast<Preset>(parts.front().toInt()));
+}
+
 void PeriodPicker::applyPreset()
 {
     const QDate month = m_today.addDays(1 - m_today.day());

@@ -30,6 +30,8 @@ public:
     void setToday(QDate today); // a preset moves with it
     void setSingleDay(bool isSingle); // shows only the last day
     void choose(Preset preset);
+    QString choice() const; // for restore(), in any language
+    void restore(const QString& choice);
     QDate first() const { return m_first; }
     QDate last() const { return m_last; }
 

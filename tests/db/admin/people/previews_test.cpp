@@ -363,13 +363,13 @@ class PreviewsTest : public QObject {
 
     // As engines would, with a provider that confirms every call.
     static // Engines post fees and payouts some time after the action that makes them due.
-void postSettlements(Treasury& shop)
-{
-    while (shop.books.sql("select tekil.clear_settlements(gen_random_uuid(), 100)") == "t") {
+        void
+        postSettlements(Treasury& shop)
+    {
+        while (shop.books.sql("select tekil.clear_settlements(gen_random_uuid(), 100)") == "t") {}
     }
-}
 
-void execute(Treasury& shop, const Ask& ask, const Said& request)
+    void execute(Treasury& shop, const Ask& ask, const Said& request)
     {
         ShopBooks& books = shop.books;
         books.sql("update tekil.provider_attempt set send_before = clock_timestamp()");

@@ -3,6 +3,7 @@
 #include "ui/shell/appearance.h"
 #include "ui/toolkit/db/filter.h"
 
+#include <QComboBox>
 #include <QDialog>
 #include <QTest>
 #include <map>
@@ -105,6 +106,30 @@ private Q_SLOTS:
             QVERIFY(m_window->page()->word() != name);
             QCOMPARE(m_window->page()->place().filter, place.filter);
             QCOMPARE(m_window->page()->place().record, place.record);
+        }
+    }
+
+    void aChangeOfLanguageKeepsTheChoicesOfEveryPageWithoutAList()
+    {
+        m_window = m_console->signIn(u"finance1"_s);
+        for (const QString& pageId : u"insights reports metrics"_s.split(u' ')) {
+            m_window->showPage(pageId);
+            const auto choices = [this] {
+                QVector<int> all;
+                for (const QComboBox* box : m_window->page()->findChildren<QComboBox*>())
+                    all << box->currentIndex();
+                return all;
+            };
+            settle();
+            for (QComboBox* box : m_window->page()->findChildren<QComboBox*>())
+                QTest::keyClick(box, Qt::Key_Down);
+            QTRY_VERIFY_WITH_TIMEOUT(!m_window->page()->job(), kWait);
+            const QVector<int> chosen = choices();
+            const QPointer<DeskPage> before = m_window->page();
+            setLanguage(formatter().language() == Language::English ? Language::Turkish : Language::English);
+            QTRY_VERIFY_WITH_TIMEOUT(!before, kWait);
+            QTRY_COMPARE_WITH_TIMEOUT(choices(), chosen, kWait);
+            QTRY_VERIFY_WITH_TIMEOUT(!m_window->page()->job(), kWait);
         }
     }
 

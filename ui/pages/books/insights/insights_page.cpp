@@ -146,6 +146,30 @@ void InsightsPage::buildBreakdown()
             [this](const QString& action) { openRow(action == u"previous"_s); });
 }
 
+PagePlace InsightsPage::place() const
+{
+    const QStringList choices{m_period->choice(),
+                              m_provider->value(),
+                              m_merchant->value(),
+                              m_currency->value(),
+                              QString::number(m_figure->currentIndex()),
+                              QString::number(m_breakdown->currentIndex())};
+    return {choices.join(u'\n'), {}};
+}
+
+void InsightsPage::goTo(const PagePlace& place)
+{
+    if (place.filter.isEmpty() || place == this->place())
+        return;
+    const QStringList choices = place.filter.split(u'\n');
+    m_provider->setValue(choices.value(1));
+    m_merchant->setValue(choices.value(2));
+    m_currency->setValue(choices.value(3));
+    m_figure->setCurrentIndex(choices.value(4).toInt());
+    m_breakdown->setCurrentIndex(choices.value(5).toInt());
+    m_period->restore(choices.front());
+}
+
 Figure InsightsPage::figure() const
 {
     return static_cast<Figure>(m_figure->currentIndex());

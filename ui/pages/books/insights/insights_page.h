@@ -30,6 +30,8 @@ public:
     void focusContent() override;
     void focusFilter() override;
     bool clearFilter() override;
+    PagePlace place() const override;
+    void goTo(const PagePlace& place) override;
 
     const std::optional<Reading>& reading() const { return m_reading; }
     PeriodPicker* periodPicker() const { return m_period; }

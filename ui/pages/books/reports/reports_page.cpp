@@ -52,6 +52,21 @@ void ReportsPage::showFiltered(const QString& filter)
     refreshNow();
 }
 
+PagePlace ReportsPage::place() const
+{
+    return {QString::number(m_choice->currentIndex()) + u' ' + m_form->period()->choice(),
+            m_form->accountField()->text()};
+}
+
+void ReportsPage::goTo(const PagePlace& place)
+{
+    if (place.filter.isEmpty() || place == this->place())
+        return;
+    m_form->accountField()->setText(place.record);
+    m_choice->setCurrentIndex(place.filter.section(u' ', 0, 0).toInt());
+    m_form->period()->restore(place.filter.section(u' ', 1));
+}
+
 void ReportsPage::trigger(const QString& action)
 {
     m_form->submit([this, action](const Parameters& parameters) {

@@ -25,6 +25,8 @@ public:
     void focusContent() override { m_choice->setFocus(Qt::ShortcutFocusReason); }
     void refreshNow() override;
     void showFiltered(const QString& filter) override; // "statement 101": that account's last 30 days
+    PagePlace place() const override;
+    void goTo(const PagePlace& place) override;
     std::optional<PageJob> job() const override;
     void stopJob() override { clearPreview(); }
 
