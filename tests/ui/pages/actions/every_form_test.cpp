@@ -6,7 +6,9 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/bulk_subject.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/setup/setup_dialog.h"
 
+#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QTest>
@@ -78,6 +80,31 @@ private Q_SLOTS:
             checkForm(openForm(window, kind.code, about(kind.code, object)));
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(kind.code));
         }
+    }
+
+    void everySetupFormAsksOnceAndKeepsItsInput()
+    {
+        MainWindow* window = m_console->signIn(u"admin1"_s);
+        int typedInto = 0;
+        for (const QString& noun : setup::setupNounIds())
+            for (const setup::SetupAction& action : setup::setupNoun(noun).actions) {
+                setup::SetupDialog form(window->session(), action, {.id = u"1"_s, .settings = {}, .noun = noun},
+                                        window);
+                form.setAttribute(Qt::WA_DeleteOnClose, false);
+                form.open();
+                settle();
+                QVERIFY2(!form.isChanged(), qPrintable(action.id));
+                QVERIFY2(form.findChildren<QPlainTextEdit*>().size() <= 1, qPrintable(action.id));
+                const QList<QLineEdit*> fields = form.findChildren<QLineEdit*>();
+                const auto field = std::ranges::find_if(fields, &QWidget::isVisible);
+                if (field == fields.end())
+                    continue;
+                QTest::keyClicks(*field, u"7"_s);
+                QTest::keyClick(*field, Qt::Key_Escape);
+                QVERIFY2(form.isVisible() && form.discardBand(), qPrintable(action.id));
+                ++typedInto;
+            }
+        QVERIFY(typedInto >= 15);
     }
 
     void aChoiceAloneIsAChange()
