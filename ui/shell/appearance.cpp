@@ -18,6 +18,7 @@ static void initTekilResources()
 }
 
 // Qt exports it and declares it in its documentation alone.
+// NOLINTNEXTLINE(readability-identifier-naming): the name is that of Qt
 extern Q_GUI_EXPORT void qt_set_sequence_auto_mnemonic(bool on);
 
 namespace tekil::ui {

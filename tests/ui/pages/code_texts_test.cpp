@@ -1,4 +1,6 @@
 // Every code that the database can hold has a text in the console's tables.
+#include "tests/support/test_main.h"
+#include "tests/support/ui_console.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/files/file_words.h"
 #include "ui/shell/appearance.h"
