@@ -27,8 +27,32 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
+// Holds both languages. English has a file too, for the plural forms.
+class Catalog : public QTranslator {
+public:
+    static inline thread_local std::optional<Language> borrowed; // see inEveryLanguage
+
+    Catalog()
+    {
+        initTekilResources();
+        [[maybe_unused]] const bool hasEnglish = m_english.load(u":/translations/tekil_en.qm"_s);
+        [[maybe_unused]] const bool hasTurkish = m_turkish.load(u":/translations/tekil_tr.qm"_s);
+    }
+    void setLanguage(Language language) { m_language = language; }
+    bool isEmpty() const override { return false; }
+    QString translate(const char* context, const char* source, const char* comment, int n) const override
+    {
+        const QTranslator& texts = borrowed.value_or(m_language) == Language::Turkish ? m_turkish : m_english;
+        return texts.translate(context, source, comment, n);
+    }
+
+private:
+    QTranslator m_english, m_turkish;
+    Language m_language = Language::English;
+};
+
 struct Translators {
-    QTranslator tekil;
+    Catalog tekil;
     QTranslator qt;
 };
 
@@ -40,14 +64,12 @@ Translators& translators()
 
 void install(Language language)
 {
-    initTekilResources();
     Translators& t = translators();
     QCoreApplication::removeTranslator(&t.tekil);
     QCoreApplication::removeTranslator(&t.qt);
-    // English has a file too: it holds the plural forms.
+    t.tekil.setLanguage(language);
+    QCoreApplication::installTranslator(&t.tekil);
     const QString code = language == Language::Turkish ? u"tr"_s : u"en"_s;
-    if (t.tekil.load(u":/translations/tekil_%1.qm"_s.arg(code)))
-        QCoreApplication::installTranslator(&t.tekil);
     if (t.qt.load(u"qtbase_%1"_s.arg(code), QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
         QCoreApplication::installTranslator(&t.qt);
 }
@@ -99,6 +121,17 @@ void setLanguage(Language language)
     setFormatter(Formatter(language, formatter().zone()));
     install(language);
     broadcast(QApplication::topLevelWidgets(), QEvent::LanguageChange);
+}
+
+QStringList inEveryLanguage(const std::function<QString()>& text)
+{
+    QStringList all;
+    for (const Language language : {Language::English, Language::Turkish}) {
+        Catalog::borrowed = language;
+        all << text();
+    }
+    Catalog::borrowed.reset();
+    return all;
 }
 
 void toggleTheme()

@@ -4,6 +4,7 @@
 #include "ui/toolkit/widgets/text/format.h"
 #include "ui/toolkit/widgets/theme/theme.h"
 
+#include <functional>
 #include <optional>
 
 namespace tekil::ui {
@@ -19,5 +20,8 @@ bool hasOpenForm();
 void setLanguage(Language language);
 void toggleZone(); // UTC or the computer's
 void toggleTheme();
+
+// What `text` returns when tr() speaks each language. No window changes.
+QStringList inEveryLanguage(const std::function<QString()>& text);
 
 } // namespace tekil::ui

@@ -1,5 +1,6 @@
 #include "ui/shell/page_search.h"
 
+#include "ui/shell/appearance.h"
 #include "ui/shell/help_index.h"
 
 #include <QCoreApplication>
@@ -39,9 +40,9 @@ QVector<FindHit> findPages(const QVector<RailEntry>& entries, const QString& tex
         return hits;
     for (const RailEntry& entry : entries)
         for (const DeskPage* page : entry.pages) {
-            QStringList names = helpTitles(page->id()) << page->word();
+            QStringList names = inEveryLanguage([page] { return page->word(); });
             if (page == entry.pages.front())
-                names << entry.item.word;
+                names << entry.item.word << helpTitles(page->id());
             if (isNamed(names, text) && (page->hasTab() || !page->takesFiles()))
                 hits << placeHit(entry, *page);
         }
