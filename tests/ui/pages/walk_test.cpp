@@ -330,6 +330,7 @@ private Q_SLOTS:
         for (const RailEntry& entry : railEntries(m_window->pages(), u"finance"_s))
             pages << entry.pages;
         QCOMPARE(pages.size(), m_window->pages().size() - 3); // all but the record, the requests and the handover
+        pages.removeIf([](const DeskPage* page) { return !page->hasTab(); });
         for (qsizetype step = 1; step <= pages.size(); ++step) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_PageDown, Qt::ControlModifier);
             QCOMPARE(m_window->page(), pages.at(step % pages.size()));
@@ -356,7 +357,7 @@ private Q_SLOTS:
 
     void everyFormCanBeHeardReachedAndRead()
     {
-        m_window = m_console->signIn(u"operations1"_s);
+        m_window = m_console->signInAt(u"unknown"_s, u"operations1"_s);
         ListPage* unknown = WholeConsole::unknown(m_window);
         QTRY_VERIFY_WITH_TIMEOUT(unknown->model()->rowCount() > 0, kWait);
         unknown->table()->select(unknown->model()->recordId(0));
@@ -380,7 +381,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(page->profiles()->model()->rowCount() > 0, kWait);
         page->profiles()->table()->select(u"tekil-bank"_s);
         lookAtDialog<reconciliation::ProfileDialog>(page->profiles()->acts()->button(u"new"_s), u"profile"_s);
-        m_window = m_console->signIn(u"finance1"_s);
+        m_window = m_console->signInAt(u"approvals"_s, u"finance1"_s);
         actions::ApprovalsPage* approvals = WholeConsole::approvals(m_window);
         QTRY_VERIFY_WITH_TIMEOUT(approvals->detail()->record(), kWait);
         lookAtDialog<actions::ReasonDialog>(approvals->detail()->rejectButton(), u"reject"_s);
