@@ -17,7 +17,7 @@ select d.dispute_id::text, (select to_jsonb(r)::text from console.record r where
    and :operation::uuid in (d.dispute_id, d.operation_id)
 --@ where word
    and (d.invoice_id like :word_prefix or starts_with(d.reference, :word)
-        or ' ' || replace(d.reason, '_', ' ') ilike '% ' || :word_prefix)
+        or d.reason = any (:reasons::text[]) or ' ' || d.reason ilike '% ' || :word_prefix)
 --@ where created
    and d.opened_us >= :created_from::bigint
    and d.opened_us < :created_before::bigint

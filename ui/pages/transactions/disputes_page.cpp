@@ -24,6 +24,19 @@ Cells disputeCells(const Row& row)
             {"reference", dispute.providerReference}};
 }
 
+// The database has the code of a reason, and the operator types its text.
+FilterSyntax disputeSyntax()
+{
+    FilterSyntax syntax = recovery::workSyntax(
+        DisputesPage::tr("field:value, for example merchant:shop or assignee:me"));
+    syntax.search = [search = syntax.search](const QString& word) {
+        FilterTerm term = search(word);
+        term.values.append({u":reasons"_s, QString(u'{' + disputes::disputeReasonsWith(word).join(u',') + u'}')});
+        return term;
+    };
+    return syntax;
+}
+
 ListDeclaration disputeList()
 {
     using enum ColumnKind;
@@ -43,7 +56,7 @@ ListDeclaration disputeList()
             .scopes = {{u"open"_s, DisputesPage::tr("Open")},
                        {u"closed"_s, DisputesPage::tr("Closed")},
                        {u"all"_s, DisputesPage::tr("All")}},
-            .filter = recovery::workSyntax(DisputesPage::tr("field:value, for example merchant:shop or assignee:me"))};
+            .filter = disputeSyntax()};
 }
 
 } // namespace

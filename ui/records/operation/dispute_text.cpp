@@ -15,6 +15,19 @@ struct Words {
     Q_DECLARE_TR_FUNCTIONS(DisputeWords)
 };
 
+const QHash<QString, const char*>& reasonNames()
+{
+    static const QHash<QString, const char*> names{
+        {u"fraudulent"_s, QT_TRANSLATE_NOOP("DisputeWords", "Fraud")},
+        {u"unrecognized"_s, QT_TRANSLATE_NOOP("DisputeWords", "Charge not recognized")},
+        {u"duplicate"_s, QT_TRANSLATE_NOOP("DisputeWords", "Charged twice")},
+        {u"product_not_received"_s, QT_TRANSLATE_NOOP("DisputeWords", "Product not received")},
+        {u"product_unacceptable"_s, QT_TRANSLATE_NOOP("DisputeWords", "Product not as described")},
+        {u"credit_not_processed"_s, QT_TRANSLATE_NOOP("DisputeWords", "Refund not received")},
+        {u"subscription_canceled"_s, QT_TRANSLATE_NOOP("DisputeWords", "Subscription canceled")}};
+    return names;
+}
+
 QString statusAdvice(const Operation& dispute, std::int64_t nowUs)
 {
     if (dispute.merchantStatus == u"voided"_s)
@@ -38,15 +51,17 @@ QString statusAdvice(const Operation& dispute, std::int64_t nowUs)
 
 QString disputeReason(const QString& reason)
 {
-    static const QHash<QString, const char*> names{
-        {u"fraudulent"_s, QT_TRANSLATE_NOOP("DisputeWords", "Fraud")},
-        {u"unrecognized"_s, QT_TRANSLATE_NOOP("DisputeWords", "Charge not recognized")},
-        {u"duplicate"_s, QT_TRANSLATE_NOOP("DisputeWords", "Charged twice")},
-        {u"product_not_received"_s, QT_TRANSLATE_NOOP("DisputeWords", "Product not received")},
-        {u"product_unacceptable"_s, QT_TRANSLATE_NOOP("DisputeWords", "Product not as described")},
-        {u"credit_not_processed"_s, QT_TRANSLATE_NOOP("DisputeWords", "Refund not received")},
-        {u"subscription_canceled"_s, QT_TRANSLATE_NOOP("DisputeWords", "Subscription canceled")}};
+    const auto& names = reasonNames();
     return names.contains(reason) ? Words::tr(names.value(reason)) : reason;
+}
+
+QStringList disputeReasonsWith(const QString& word)
+{
+    QStringList codes = reasonNames().keys();
+    codes.removeIf([&word](const QString& code) {
+        return !QString(u' ' + disputeReason(code)).contains(u' ' + word, Qt::CaseInsensitive);
+    });
+    return codes;
 }
 
 QString disputeAdvice(const payments::PaymentRecord& dispute, std::int64_t nowUs)

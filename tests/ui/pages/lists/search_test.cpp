@@ -1,5 +1,6 @@
 // Any text on screen can be searched, also by its beginning: every page by its name, and every list by its cells.
 #include "tests/ui/pages/lists/every_list.h"
+#include "ui/records/operation/dispute_text.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/find_box.h"
 #include "ui/shell/page_search.h"
@@ -111,6 +112,26 @@ private Q_SLOTS:
         }
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
         QVERIFY2(searches > 80, qPrintable(QString::number(searches)));
+    }
+
+    void everyWordOfADisputesReasonFindsIt()
+    {
+        const auto restore = qScopeGuard([] { setLanguage(Language::English); });
+        seedEveryList(*m_console);
+        m_window = m_console->signInAt(u"disputes"_s, u"auditor1"_s);
+        const QString id = QString::fromStdString(m_console->sql("select dispute_id from tekil.dispute"));
+        for (const Language language : {Language::English, Language::Turkish}) {
+            setLanguage(language);
+            auto* list = static_cast<ListPage*>(m_window->page());
+            for (const char* reason :
+                 {"fraudulent", "unrecognized", "duplicate", "product_not_received", "product_unacceptable",
+                  "credit_not_processed", "subscription_canceled", "own_code", "Free text"}) {
+                m_console->sql(std::string("update tekil.dispute set reason = '") + reason + "'");
+                for (const QString& word : disputes::disputeReason(QString::fromUtf8(reason)).split(u' '))
+                    QVERIFY2(lists(list, firstHalf(word), id), qPrintable(word));
+            }
+            QVERIFY(!lists(list, disputes::disputeReason(u"fraudulent"_s).section(u' ', 0, 0), id));
+        }
     }
 
     void theAuditLogFindsAnInvoiceThatItsRowsShow()
