@@ -2212,6 +2212,15 @@ CREATE INDEX payout_arrival_id ON payout_arrival USING btree (arrival_id);
 CREATE TRIGGER never_edited BEFORE UPDATE OR TRUNCATE ON payout_arrival FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 CREATE TRIGGER only_reversed AFTER DELETE ON payout_arrival REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION check_arrival_reversed();
 
+-- The payouts that the current pass has neither matched nor postponed.
+CREATE TABLE payout_candidate (
+    payout_id uuid NOT NULL,
+    due_at timestamp with time zone NOT NULL,
+    fingerprint text NOT NULL,
+    CONSTRAINT payout_candidate_pkey PRIMARY KEY (payout_id)
+);
+CREATE INDEX payout_candidate_due ON payout_candidate USING btree (due_at, payout_id);
+
 CREATE TABLE payout_change (
     payout_id uuid NOT NULL,
     file_id bigint NOT NULL,
@@ -2253,6 +2262,17 @@ CREATE TABLE payout_line_all (
 );
 CREATE INDEX payout_line_reference ON payout_line_all USING btree (provider_id, reference);
 
+-- One row, which an engine locks while it matches a batch of payouts.
+CREATE TABLE payout_pass (
+    is_only boolean NOT NULL DEFAULT true,
+    -- Null between passes.
+    began_at timestamp with time zone,
+    -- The step of tekil.fit_payouts that runs next.
+    step integer NOT NULL DEFAULT 0,
+    CONSTRAINT payout_pass_pkey PRIMARY KEY (is_only),
+    CONSTRAINT payout_pass_is_only_check CHECK (is_only)
+);
+
 CREATE TABLE payout_trace (
     file_id bigint NOT NULL,
     reference text NOT NULL,
@@ -2261,6 +2281,16 @@ CREATE TABLE payout_trace (
     CONSTRAINT payout_trace_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id) ON DELETE CASCADE
 );
 CREATE INDEX payout_trace_reference ON payout_trace USING btree (reference);
+
+-- The fits that the current pass has yet to book, if sure, or to propose.
+CREATE TABLE planned_fit (
+    fit_no bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    payouts uuid[] NOT NULL,
+    deposits bigint[] NOT NULL,
+    rule text NOT NULL,
+    is_sure boolean NOT NULL,
+    CONSTRAINT planned_fit_pkey PRIMARY KEY (is_sure, fit_no)
+);
 
 CREATE TABLE posting_failure (
     provider_id bigint NOT NULL,

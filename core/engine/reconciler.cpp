@@ -2,7 +2,6 @@
 
 #include "core/reconciliation/import/file_effects.h"
 #include "core/reconciliation/import/import_transaction.h"
-#include "core/reconciliation/import/payout_backlog.h"
 #include "core/reconciliation/import/settlement_import.h"
 #include "sql_queries.h"
 
@@ -33,10 +32,6 @@ Result<jobs::NextRun> applySettlementEffects(db::Connection& connection, Uuid in
     if (!discarded)
         spdlog::warn("an unfinished settlement import could not be deleted: {}", discarded.error().detail);
     const bool isDiscarding = discarded && *discarded;
-    if (const auto arrived = reconciliation::matchPayoutBacklog(connection, instance); !arrived)
-        spdlog::warn("cannot match the open payouts: {}", arrived.error().detail);
-    else if (*arrived > 0)
-        spdlog::info("from settlement files: {} payout_arrived", *arrived);
     const auto applied = reconciliation::applyConsequences(connection, instance);
     // The hidden matches of that import may be in the way.
     if (!applied && isDiscarding && applied.error().code == ErrorCode::SerializationFailed)

@@ -885,6 +885,20 @@ Result<ImportReport> importFile(db::Connection& connection, int fd, const Import
     return report;
 }
 
+// Matches one batch of payouts. It has no timeout, because a rule compares all candidates in one statement, and a
+// deposit is booked with all of its payouts. It locks no account.
+static Result<db::Rows> matchPayouts(db::Connection& connection, Uuid instance)
+{
+    constexpr std::int64_t kMostPayouts = 500;
+    auto transaction = db::Transaction::begin(connection);
+    if (const auto lifted = transaction ? transaction->run(sql::settlement::liftTimeout) : transaction.error(); !lifted)
+        return lifted.error();
+    auto outcomes = transaction->run(sql::settlement::matchPayouts, db::Params().add(instance).add(kMostPayouts));
+    if (const auto committed = outcomes ? transaction->commit() : outcomes.error(); !committed)
+        return committed.error();
+    return outcomes;
+}
+
 Result<ConsequenceReport> applyConsequences(db::Connection& connection, Uuid instance,
                                             std::optional<std::int64_t> fileId)
 {
@@ -899,8 +913,7 @@ Result<ConsequenceReport> applyConsequences(db::Connection& connection, Uuid ins
     const auto rows = connection.run(sql::settlement::apply, db::Params().add(instance).add(fileId).add(kMostAtOnce));
     if (!rows)
         return rows.error();
-    constexpr std::int64_t kMostPayouts = 1'000; // of the same days together, since one deposit may be several
-    const auto settled = connection.run(sql::settlement::settlePayouts, db::Params().add(instance).add(kMostPayouts));
+    const auto settled = matchPayouts(connection, instance);
     // Postings continue while payout matching fails.
     constexpr std::int64_t kMostFees = 1'000; // the clearing account stays locked while their fees are posted
     const auto cleared = connection.run(sql::settlement::clear, db::Params().add(instance).add(kMostFees));
@@ -912,7 +925,9 @@ Result<ConsequenceReport> applyConsequences(db::Connection& connection, Uuid ins
     for (const db::Rows* told : {&*rows, &*settled})
         for (int row = 0; row < told->count(); ++row) {
             if (told->text(row, 0) == "looked")
-                report.looked = told->int64(row, 2);
+                report.looked += told->int64(row, 2);
+            else if (told->text(row, 0) == "more")
+                report.more = true;
             else
                 report.outcomes[std::string(told->text(row, 1))] = told->int64(row, 2);
         }
@@ -924,7 +939,7 @@ Result<ConsequenceReport> applyConsequences(db::Connection& connection, Uuid ins
     const auto waiting = connection.run(sql::settlement::waiting, db::Params().add(fileId), db::Mode::Reads);
     if (!waiting)
         return waiting.error();
-    report.more = waiting->boolean(0, 0) || cleared->boolean(0, 0);
+    report.more = report.more || waiting->boolean(0, 0) || cleared->boolean(0, 0);
     return report;
 }
 

@@ -35,15 +35,9 @@ select what, name, times
 -- Withdraws held files ($2) that overlap this one ($1). See tekil.give_way.
 select what, name, times from tekil.give_way($1, $2::bigint[])
 
--- name: settle_payouts
--- Looks on bank accounts for a batch of payouts. See tekil.settle_payouts.
-select what, name, times from tekil.settle_payouts($1::uuid, $2)
-
--- name: are_many_payouts_due
--- Whether a payout is due to be matched, and more than $1 are open.
-select exists (select from tekil.payout p join tekil.settlement_file f on f.file_id = p.file_id
-                where p.next_at <= statement_timestamp() and f.consequences <> 'held')
-   and exists (select from tekil.payout p where p.next_at is not null offset $1::bigint)
+-- name: match_payouts
+-- Matches a batch of payouts to bank entries. See tekil.match_payouts.
+select what, name, times from tekil.match_payouts($1::uuid, $2)
 
 -- name: lift_timeout
 -- Lets this transaction's statements take as long as they need.
@@ -296,10 +290,12 @@ select exists (select from tekil.settlement_consequence c
                 where c.state = 'pending' and c.next_at <= clock_timestamp() and ($1::bigint is null or c.file_id = $1))
 
 -- name: posting_progress
--- How far each large file is posted, as a sentence.
-select format('%s: %s of %s lines are posted', f.name, f.posted_lines, f.inserted_count)
-  from tekil.settlement_file f where f.cleared_line is not null and f.posted_lines is not null and f.state = 'imported'
- order by f.file_id
+-- How far each large file is posted, and how many payouts a pass has left, as sentences.
+(select format('%s: %s of %s lines are posted', f.name, f.posted_lines, f.inserted_count)
+   from tekil.settlement_file f where f.cleared_line is not null and f.posted_lines is not null and f.state = 'imported'
+  order by f.file_id)
+union all
+select format('payout matching: %s payouts are left', count(*)) from tekil.payout_candidate having count(*) > 0
 
 -- name: confirm_lines
 -- Makes these lines ($2) of a file ($1) evidence. See tekil.confirm_lines.

@@ -77,7 +77,7 @@ class BankEntriesTest : public QObject {
     {
         m_shop->sql("update tekil.payout set next_at = clock_timestamp()");
         auto match = must(db::Transaction::begin(m_shop->engine));
-        must(match.run(sql::settlement::settlePayouts, db::Params().add(m_shop->instance).add(std::int64_t{10})));
+        must(match.run(sql::settlement::matchPayouts, db::Params().add(m_shop->instance).add(std::int64_t{10})));
         auto imported = inThread([&] { return SettlementBooks::importWith(m_shop->importer, content); });
         const std::string blocked = "select count(*) from pg_stat_activity where application_name = 'tekil settlement' "
                                     "and wait_event_type = 'Lock' and datname = current_database()";

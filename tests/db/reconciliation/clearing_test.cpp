@@ -98,9 +98,9 @@ private Q_SLOTS:
         must(importInto(*m_books,
                         "balance_transaction_id,created_utc,currency,reporting_category,gross,fee,net,source_id\n"
                         "txn_a,2026-04-01 10:00:00,try,charge,80.00,2.00,78.00,pi_a\n"));
-        m_books->sql("revoke execute on function tekil.settle_payouts from tekil_engine");
+        m_books->sql("revoke execute on function tekil.match_payouts from tekil_engine");
         const auto applied = applyConsequences(m_books->engine, m_books->instance);
-        m_books->sql("grant execute on function tekil.settle_payouts to tekil_engine");
+        m_books->sql("grant execute on function tekil.match_payouts to tekil_engine");
         QVERIFY(!applied);
         QCOMPARE(applied.error().code, ErrorCode::PermissionDenied);
         QCOMPARE(balances(), "clearing 7800, fees 200");

@@ -1,12 +1,10 @@
 // A large report is matched before its last transaction, and costs what its lines hold. Costs are pages read.
 #include "core/base/money.h"
-#include "core/reconciliation/import/payout_backlog.h"
 #include "tests/db/reconciliation/bank_account.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
 
-#include <chrono>
 #include <memory>
 #include <string>
 #include <vector>
@@ -186,29 +184,6 @@ private Q_SLOTS:
         QVERIFY2(read > 0 && read < 50, std::to_string(read).c_str());
         // Two payments have the second line's reference, so it names neither.
         QCOMPARE(sql("select string_agg(payment_id::text, ' ') from tekil.settlement_line"), payments[0].id.text());
-    }
-
-    void manyPayoutsAreMatchedWithoutATimeout()
-    {
-        std::vector<Paid> payouts;
-        std::vector<Came> deposits;
-        for (int i = 0; i < 20; ++i) {
-            payouts.push_back({"PAYOUT700" + std::to_string(i), 1'000 + i});
-            deposits.push_back({"06.03.2026", payouts.back().reference, payouts.back().amountMinor});
-        }
-        m_books->import(payoutFile(payouts));
-        m_books->import(statementOf(deposits));
-        sql("create function public.refuse_timeout() returns trigger language plpgsql as $$ begin "
-            "assert current_setting('statement_timeout') = '0'; return null; end $$; "
-            "create trigger refuse_timeout after insert on tekil.payout_arrival execute function "
-            "public.refuse_timeout()");
-        auto engine = must(db::Connection::open(m_books->database.dsn("tekil_engine"),
-                                                jobs::batchSettings("test", std::chrono::minutes(1))));
-        QCOMPARE(must(reconciliation::matchPayoutBacklog(engine, Uuid::next(), 20)), 0);
-        const auto arrived = reconciliation::matchPayoutBacklog(engine, Uuid::next(), 19);
-        sql("drop function public.refuse_timeout cascade");
-        QCOMPARE(arrived ? *arrived : -1, 20);
-        QCOMPARE(must(engine.exec("show statement_timeout")).text(0, 0), "1min"s);
     }
 
     void manyLinesWithoutIdsFindPaymentsOfOtherDays()

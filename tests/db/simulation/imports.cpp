@@ -96,7 +96,7 @@ void World::runJobs()
                     "returning 1",
                     {m_cardsId})
              .empty())
-        rowsOf(m_books.engine.run(sql::settlement::settlePayouts, db::Params(instance).add(1'000)));
+        rowsOf(m_books.engine.run(sql::settlement::matchPayouts, db::Params(instance).add(1'000)));
     for (int batches = 0;
          rowsOf(m_books.engine.run(sql::settlement::clear, db::Params(instance).add(1'000)))[0][0] == "t"; ++batches)
         require(batches < 1'000, "the postings never end");

@@ -212,7 +212,7 @@ private Q_SLOTS:
         }
         shop.report({{"payout", -9'700, 0, "po_550011"}});
         shop.import(CardShop::kStatementHeader + shop.entryText(9'700, "po_550011"));
-        must(shop.books.engine.run(sql::settlement::settlePayouts, db::Params().add(shop.books.instance).add(10)));
+        must(shop.books.engine.run(sql::settlement::matchPayouts, db::Params().add(shop.books.instance).add(10)));
         QCOMPARE(shop.checklist(), "bank_difference 9700");
         shop.books.apply();
         QCOMPARE(shop.checklist(), "");
