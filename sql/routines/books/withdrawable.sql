@@ -24,15 +24,15 @@ begin
                     where g.merchant_id = merchant and g.account_id = s.account_id and g.currency = of_currency offset 0);
 
     for available in
-        select b.available_minor
-          from (select a.account_id from tekil.account a where a.collection_of = merchant and a.currency = of_currency
+        select case own.posting_mode when 'plain' then own.available_minor
+                    else (select b.available_minor from tekil.account_balance b where b.account_id = own.account_id) end
+          from (select a.* from tekil.account a where a.collection_of = merchant and a.currency = of_currency
                 union all
-                select g.account_id from tekil.merchant_account g
+                select a.* from tekil.merchant_account g
                  cross join lateral (select * from tekil.account x where x.account_id = g.account_id offset 0) a
                  where g.merchant_id = merchant and a.currency = of_currency and a.kind <> 'system'
                    and a.collection_of is distinct from merchant
                    and (a.available_minor <> 0 or a.posting_mode <> 'plain')) own
-         cross join lateral (select * from tekil.account_balance x where x.account_id = own.account_id offset 0) b
     loop
         exit when room >= enough;
         room := room + available;
@@ -42,7 +42,7 @@ end
 $$;
 
 -- Verdicts as of tekil.post, for the withdrawals that exceed the limit of a merchant with --settled-only.
--- They use the limit in arrival order. One that its own account cannot cover uses none of it.
+-- They use the limit in arrival order. One that its own account cannot cover uses none of it, and needs no limit.
 -- The caller keeps those merchants' other withdrawals from being accepted meanwhile.
 create or replace function tekil.decline_unsettled(requests tekil.request_row[]) returns jsonb
     language plpgsql stable security definer
@@ -58,7 +58,9 @@ declare
 begin
     for batch in
         select m.merchant_id, q.currency, array_agg(requests[q.ordinality] order by q.ordinality) as requests,
-               sum(q.amount_minor)::bigint as amount_minor,
+               sum(q.amount_minor) filter (where q.amount_minor <= (
+                   select b.available_minor from tekil.account_balance b where b.account_id = q.account_id))::bigint
+                   as covered_minor,
                not bool_and(tekil.pays_merchant(r.provider_id, m.merchant_id)) as operator_pays
           from unnest(requests) with ordinality q
          cross join lateral (select x.merchant_id, x.provider_id from tekil.idempotency_record x
@@ -66,7 +68,10 @@ begin
           join tekil.merchant m on m.merchant_id = r.merchant_id
          where q.kind = 'withdrawal' and q.refusal is null and m.withdraws_settled_only group by 1, 2
     loop
-        room := tekil.withdrawal_limit(batch.merchant_id, batch.currency, batch.operator_pays, batch.amount_minor);
+        room := 0;
+        if batch.covered_minor is not null then
+            room := tekil.withdrawal_limit(batch.merchant_id, batch.currency, batch.operator_pays, batch.covered_minor);
+        end if;
         foreach request in array batch.requests loop
             of_account := coalesce(available[request.account_id::text]::bigint,
                 (select b.available_minor from tekil.account_balance b where b.account_id = request.account_id));

@@ -147,6 +147,22 @@ private Q_SLOTS:
                  "none money_held money_held");
     }
 
+    // The limit's cost grows with the merchant's wallets.
+    void aWithdrawalAboveItsAccountsBalanceNeedsNoLimit()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        shop.sell("a", 30'000);
+        shop.report({{"charge", 30'000, 0, "pi_a"}});
+        shop.books.sql("alter function tekil.withdrawal_limit rename to hidden_limit");
+        const std::string status = shop.withdraw(30'001);
+        shop.books.sql("alter function tekil.hidden_limit rename to withdrawal_limit");
+        QCOMPARE(status, "Failed");
+        QCOMPARE(tekil.response.status, 402);
+        QCOMPARE(shop.withdraw(30'000), "Completed");
+    }
+
     void oneBatchCannotTakeTheSameSettledMoneyTwice()
     {
         Treasury tekil;
