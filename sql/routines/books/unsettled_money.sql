@@ -44,20 +44,37 @@ create or replace function tekil.unsettled_sums(merchant bigint, of_currency tex
     set enable_seqscan = off
     set jit = off
 as $$
+declare
+    -- A merchant with many wallets starts from the other merchants' sums, unless those are many too.
+    starts_from_sums constant boolean :=
+        exists (select from tekil.merchant_account g where g.merchant_id = merchant offset 100)
+        and not exists (select from tekil.sums_of_others(merchant) offset 10000);
 begin
     return (
         select coalesce(sum(s.amount_minor), 0)
           from (select * from tekil.unsettled_sum x
                  where x.merchant_id = merchant and x.currency = of_currency and x.account_id = 0
                 union all
+                select o.* from tekil.sums_of_others(merchant) o
+                 where starts_from_sums and o.currency = of_currency
+                   and (select true from tekil.merchant_account g
+                         where g.merchant_id = merchant and g.account_id = o.account_id)
+                union all
                 select o.* from tekil.merchant_account g
                  cross join lateral (select * from tekil.unsettled_sum x where x.account_id = g.account_id offset 0) o
-                 where g.merchant_id = merchant and o.merchant_id <> merchant and o.currency = of_currency
-                   -- A lone merchant need not read its wallets.
-                   and (select min(x.merchant_id) <> merchant or max(x.merchant_id) <> merchant
-                          from tekil.unsettled_sum x)) s
+                 where not starts_from_sums and g.merchant_id = merchant
+                   and o.merchant_id <> merchant and o.currency = of_currency) s
          where s.is_reported = reported and s.provider_id <> all (left_out));
 end
+$$;
+
+-- The sums of all other merchants, as two ranges of the primary key.
+create or replace function tekil.sums_of_others(merchant bigint) returns setof tekil.unsettled_sum
+    language sql stable
+as $$
+    select * from tekil.unsettled_sum x where x.merchant_id < merchant
+    union all
+    select * from tekil.unsettled_sum x where x.merchant_id > merchant
 $$;
 
 -- Whether money that `owner` received in an account counts for a merchant's limit.

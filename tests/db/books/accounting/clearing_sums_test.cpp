@@ -101,6 +101,34 @@ private Q_SLOTS:
         QCOMPARE(shop.balance(other.collection), "700.00 0.00 100.00");
     }
 
+    void theyAlsoCountForAMerchantWithManyWallets()
+    {
+        Treasury tekil;
+        CardShop earlier(tekil), shop(tekil), later(tekil);
+        shop.bePlatform();
+        const std::string grant = "insert into tekil.merchant_account select " + std::to_string(shop.id) + ", ";
+        shop.books.sql(grant + earlier.collection + "; " + grant + later.collection);
+        earlier.sell("a", 1'000);
+        later.sell("b", 200);
+        later.sell("not shared", 30, R"(,"creditAccountId":)" + later.wallet);
+        shop.sell("own", 4, R"(,"creditAccountId":)" + shop.wallet);
+        shop.books.apply();
+        const std::string unsettled = "select tekil.unsettled_minor(" + std::to_string(shop.id) + ", 'TRY', false)";
+        QCOMPARE(shop.books.sql(unsettled), "1204");
+        shop.books.sql("with wallets as (insert into tekil.account (kind, owner_name, currency, normal_side) "
+                       "select 'customer', 'c' || n, 'TRY', 'credit' from generate_series(1, 500) n returning *) "
+                       + grant + "account_id from wallets");
+        QCOMPARE(shop.books.sql(unsettled), "1204");
+
+        const std::string lookups = "select pg_stat_get_xact_numscans('tekil.unsettled_sum_account'::regclass)";
+        must(shop.books.owner.exec("begin"));
+        const std::int64_t before = must(shop.books.owner.exec(lookups)).int64(0, 0);
+        must(shop.books.owner.exec(unsettled));
+        const std::int64_t after = must(shop.books.owner.exec(lookups)).int64(0, 0);
+        must(shop.books.owner.exec("commit"));
+        QVERIFY(after - before < 20);
+    }
+
     void theyAlsoCountWhenTheirMerchantsTotalIsZero()
     {
         Treasury tekil;
