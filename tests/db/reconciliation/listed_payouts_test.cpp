@@ -59,6 +59,7 @@ class ListedPayoutsTest : public QObject {
 private Q_SLOTS:
     void threeReportsInAnyOrderMakeOnePayout();
     void overlappingReportsCountEachLineOnce();
+    void aLaterReportNamesThePayoutOfPostedLines();
     void aPayoutRowWithoutItsIdIsTheSamePayout();
     void aHeldReportCountsOnceItIsReleased();
     void theFeeForAPayoutIsNotExpected();
@@ -97,6 +98,30 @@ void ListedPayoutsTest::overlappingReportsCountEachLineOnce()
     QCOMPARE(books.sql("select string_agg(outcome, ' ') from tekil.payout_standing"), "payout_arrived");
     QVERIFY(!hasCorrections(books));
     QCOMPARE(books.count("verify_settlement()"), "0");
+}
+
+void ListedPayoutsTest::aLaterReportNamesThePayoutOfPostedLines()
+{
+    SettlementBooks books;
+    // A generic provider that has taken cards: its payouts are posted from their lines.
+    books.sql("insert into tekil.account (kind, purpose, currency, normal_side, may_overdraw, provider_id) "
+              "select 'system', 'clearing', 'TRY', 'debit', true, provider_id from tekil.provider");
+    const auto groups = [&books] {
+        return books.sql("select string_agg(concat_ws(' ', reference, net_minor), ', ' order by reference) "
+                         "from tekil.clearing_group where net_minor <> 0");
+    };
+    books.import(kColumns + "\n" + kFirst + "\n" + kSecond + "\n");
+    books.apply();
+    QCOMPARE(groups(), "10000");
+
+    books.import(reconciliationReport({kFirst}));
+    books.apply();
+    QCOMPARE(groups(), "po_31Kq77Zt 5900, 4100");
+
+    books.import(statementOf({{"06.03.2026", "STRIPE po_31Kq77Zt", 5'900}}));
+    books.apply();
+    QCOMPARE(books.sql("select claimed_minor || ' ' || posted_minor from tekil.clearing_payout"), "5900 5900");
+    QCOMPARE(books.complaints(), "");
 }
 
 void ListedPayoutsTest::aPayoutRowWithoutItsIdIsTheSamePayout()
