@@ -111,52 +111,8 @@ as $$
 declare
     fees tekil.settlement_leg[];
 begin
-    with amounts as materialized (
-        select l.line_id, l.payment_id, coalesce(l.fee_currency, m.currency) as fee_currency, m.currency,
-               l.other_refs ->> 'payout' as reference, t.is_repeated, l.kind, l.amount_minor, p.currency as paid_currency,
-               case l.currency when m.currency then l.amount_minor else coalesce(l.settled_minor, m.net_minor + coalesce(l.fee_minor, 0)) end as gross_minor,
-               coalesce(p.merchant_id, (select x.merchant_id from tekil.withdrawal x where x.withdrawal_id = l.withdrawal_id)) as merchant_id,
-               tekil.line_day(l.event_at, coalesce(l.booking_date, l.value_date), owners.file_zone, owners.ledger_zone) as day, l.value_date,
-               coalesce(l.settled_minor, l.amount_minor) - coalesce(l.fee_minor, 0) - coalesce((l.other_refs ->> 'reserveMinor')::bigint, 0)
-                   - m.net_minor as excess_minor,
-               coalesce(l.net_remainder, 0) - coalesce(case when l.payment_id is not null then l.other_refs ->> 'itemRemainder' end::int, 0) as remainder,
-               -- A payment's only line needs nothing of tekil.claim_amounts.
-               p.is_only and l.kind = 'sale' and l.currency = m.currency and l.settled_minor is null and l.other_refs -> 'reserveMinor' is null as is_plain,
-               case when l.kind = 'payout' then 0 else m.net_minor end as net_minor,
-               case when t.has_fee then 0
-                    -- Its dispute posts the fee, which an event may have reported first.
-                    when l.kind in ('chargeback', 'chargeback_reversal') and l.payment_id is not null and l.amount_minor <> 0
-                         and not t.is_repeated then 0
-                    when l.kind in ('fee', 'tax') then -m.net_minor else coalesce(l.fee_minor, 0) end as fee_minor
-          from unnest(line_ids) i (line_id)
-         cross join lateral (select x from tekil.settlement_line x where x.line_id = i.line_id offset 0) w (whole)
-         cross join lateral (select (w.whole).*) l
-          left join lateral (select x.merchant_id, x.source, x.currency,
-                                    not exists (select from tekil.settlement_line o where o.payment_id = l.payment_id and o.line_id <> l.line_id offset 0) as is_only
-                               from tekil.payment x where x.operation_id = l.payment_id offset 0) p on true
-         cross join lateral (select coalesce(l.net_currency, l.settled_currency, l.currency, l.fee_currency) as currency,
-                    coalesce(l.net_minor, coalesce(l.settled_minor, l.amount_minor, 0) - coalesce(l.fee_minor, 0)) as net_minor) m
-         -- Another report may list the same movement, with or without its fee.
-         cross join lateral (
-             select count(*) > 0 as is_repeated, bool_or(o.fee_minor is not null) as has_fee
-               from tekil.told_elsewhere(w.whole) e (file_id)
-               left join lateral (
-                   select x.* from tekil.settlement_line x where x.payment_id = l.payment_id
-                   union all
-                   select x.* from tekil.settlement_line x
-                    where l.payment_id is null and x.payment_id is null and x.provider_id = l.provider_id and x.currency = l.currency
-                      and x.amount_minor = l.amount_minor and x.provider_ref = l.provider_ref
-                      and x.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')) o on o.file_id = e.file_id
-                     and (o.kind, o.amount_minor) = (l.kind, l.amount_minor)
-                     and (o.line_id < l.line_id or exists (select from tekil.clearing_line c where c.line_id = o.line_id and c.fee_minor <> 0))
-              where coalesce(not p.is_only, l.provider_ref is not null)) t
-         where l.is_booked and m.currency is not null
-           and case when l.withdrawal_id is not null or l.kind in ('withdrawal', 'withdrawal_return') or l.line_id = any (owners.other_lines) then true
-                    when l.payment_id is not null then p.source <> 'account'
-                    when file.has_account_payments then (
-                        select bool_or((select y.source <> 'account' from tekil.payment y where y.operation_id = n.payment_id))
-                          from (select x.payment_id from tekil.settlement_line x where x.file_id = file.file_id and x.payment_id is not null limit 1000) n)
-                    else true end),
+    with amounts as materialized (select * from tekil.line_amounts(file, line_ids, owners)),
+    -- Who pays each fee, and the first line of its batch.
     lines as materialized (
         select l.*, o.is_other, o.fee_merchant, o.is_converted, d.debit,
                case when l.payment_id is not null and l.fee_minor <> 0 and count(*) over batch > 1 then min(l.line_id) over batch end as first_line
@@ -183,6 +139,7 @@ begin
                case when abs(l.excess_minor) <= 2 then nullif(l.excess_minor * 100000000 - l.remainder, 0) end,
                case when l.is_plain then l.amount_minor end, case when l.is_plain then 0 end, tekil.fee_batch_id(l.first_line), true
           from lines l order by l.line_id),
+    -- Each merchant's sales, by which reserves are divided.
     sales as (
         insert into tekil.provider_share as s (provider_id, currency, merchant_id, paid_currency, sales_minor, paid_minor)
         select file.provider_id, l.currency, l.merchant_id, case when owners.payout_merchant is null then l.paid_currency else l.currency end,
@@ -195,6 +152,7 @@ begin
         insert into tekil.fee_batch (transaction_id, line_ids, payment_ids, amounts, fees)
         select tekil.fee_batch_id(l.first_line), array_agg(l.line_id), array_agg(l.payment_id), array_agg(l.fee_minor), count(*)
           from (select * from lines x where x.first_line is not null order by x.first_line, x.line_id) l group by l.first_line)
+    -- One leg for each batch, and for each fee that is alone or converted.
     select array_agg(f.leg) into fees
       from (select tekil.leg('fee', l.debit, 'clearing', sum(l.fee_minor)::bigint, l.fee_currency, l.day, l.fee_merchant, reference => l.reference,
                              id => tekil.fee_batch_id(l.first_line))
@@ -214,6 +172,90 @@ begin
 exception when unique_violation then
     raise exception 'a void and an engine posted the same line at once' using errcode = 'serialization_failure';
 end
+$$;
+
+-- The amounts of those lines that pass through clearing, in the currency of their payout.
+-- This function and the next two have no settings, so that the statement of tekil.note_lines inlines them.
+create or replace function tekil.line_amounts(file tekil.settlement_file, line_ids bigint[], owners tekil.line_owners)
+    returns table (line_id bigint, payment_id uuid, merchant_id bigint, kind text, reference text, day date,
+                   value_date date, is_repeated boolean, is_plain boolean, paid_currency text, amount_minor bigint,
+                   currency text, gross_minor bigint, net_minor bigint, excess_minor bigint, remainder int,
+                   fee_currency text, fee_minor bigint)
+    language sql stable
+as $$
+    select l.line_id, l.payment_id,
+           coalesce(p.merchant_id,
+                    (select x.merchant_id from tekil.withdrawal x where x.withdrawal_id = l.withdrawal_id)),
+           l.kind, l.other_refs ->> 'payout' as reference,
+           tekil.line_day(l.event_at, coalesce(l.booking_date, l.value_date), owners.file_zone, owners.ledger_zone),
+           l.value_date, t.is_repeated,
+           -- A payment's only line needs nothing of tekil.claim_amounts.
+           p.is_only and l.kind = 'sale' and l.currency = m.currency and l.settled_minor is null
+               and l.other_refs -> 'reserveMinor' is null as is_plain,
+           p.currency as paid_currency, l.amount_minor, m.currency,
+           case l.currency when m.currency then l.amount_minor
+                else coalesce(l.settled_minor, m.net_minor + coalesce(l.fee_minor, 0)) end as gross_minor,
+           case when l.kind = 'payout' then 0 else m.net_minor end as net_minor,
+           coalesce(l.settled_minor, l.amount_minor) - coalesce(l.fee_minor, 0)
+               - coalesce((l.other_refs ->> 'reserveMinor')::bigint, 0) - m.net_minor as excess_minor,
+           coalesce(l.net_remainder, 0) - coalesce(
+               case when l.payment_id is not null then l.other_refs ->> 'itemRemainder' end::int, 0) as remainder,
+           coalesce(l.fee_currency, m.currency) as fee_currency,
+           case when t.has_fee then 0
+                -- Its dispute posts the fee, which an event may have reported first.
+                when l.kind in ('chargeback', 'chargeback_reversal') and l.payment_id is not null
+                     and l.amount_minor <> 0 and not t.is_repeated then 0
+                when l.kind in ('fee', 'tax') then -m.net_minor
+                else coalesce(l.fee_minor, 0) end as fee_minor
+      from unnest(line_ids) i (line_id)
+     cross join lateral (select x from tekil.settlement_line x where x.line_id = i.line_id offset 0) w (whole)
+     cross join lateral (select (w.whole).*) l
+      left join lateral (
+          select x.merchant_id, x.source, x.currency,
+                 not exists (select from tekil.settlement_line o
+                              where o.payment_id = l.payment_id and o.line_id <> l.line_id offset 0) as is_only
+            from tekil.payment x where x.operation_id = l.payment_id offset 0) p on true
+     cross join lateral (
+         select coalesce(l.net_currency, l.settled_currency, l.currency, l.fee_currency) as currency,
+                coalesce(l.net_minor, coalesce(l.settled_minor, l.amount_minor, 0) - coalesce(l.fee_minor, 0))
+                    as net_minor) m
+     cross join lateral tekil.line_repetition(w.whole, p.is_only) t
+     where l.is_booked and m.currency is not null
+       and case when l.withdrawal_id is not null or l.kind in ('withdrawal', 'withdrawal_return')
+                     or l.line_id = any (owners.other_lines) then true
+                when l.payment_id is not null then p.source <> 'account'
+                when file.has_account_payments then (select * from tekil.lists_card_payments(file.file_id))
+                else true end
+$$;
+
+-- Whether another report lists the same movement as this line, and whether its fee counts there.
+-- is_only: the line is its payment's only one; null without a payment.
+create or replace function tekil.line_repetition(line tekil.settlement_line, is_only boolean)
+    returns table (is_repeated boolean, has_fee boolean)
+    language sql stable
+as $$
+    select count(*) > 0, bool_or(o.fee_minor is not null)
+      from tekil.told_elsewhere(line) e (file_id)
+      left join lateral (
+          select x.* from tekil.settlement_line x where x.payment_id = line.payment_id
+          union all
+          select x.* from tekil.settlement_line x
+           where line.payment_id is null and x.payment_id is null and x.provider_id = line.provider_id
+             and x.currency = line.currency and x.amount_minor = line.amount_minor
+             and x.provider_ref = line.provider_ref and x.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')) o
+        on o.file_id = e.file_id and (o.kind, o.amount_minor) = (line.kind, line.amount_minor)
+           and (o.line_id < line.line_id
+                or exists (select from tekil.clearing_line c where c.line_id = o.line_id and c.fee_minor <> 0))
+     where coalesce(not is_only, line.provider_ref is not null)
+$$;
+
+-- One row: whether any of a file's first thousand payments is not from an account.
+create or replace function tekil.lists_card_payments(file bigint) returns setof boolean
+    language sql stable
+as $$
+    select bool_or((select y.source <> 'account' from tekil.payment y where y.operation_id = n.payment_id))
+      from (select x.payment_id from tekil.settlement_line x
+             where x.file_id = file and x.payment_id is not null limit 1000) n
 $$;
 
 -- Completes rows of tekil.clearing_line. A line of a payment or a withdrawal claims its amount, unless another report has. Returns, once

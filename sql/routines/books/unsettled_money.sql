@@ -93,23 +93,14 @@ create or replace function tekil.unreported_minor(merchant bigint, of_currency t
     set jit = off
 as $$
 declare
-    queued constant uuid[] := array(
-        select c.operation_id from (select distinct x.operation_id from tekil.clearing_change x) c
-         cross join lateral (select * from tekil.payment x where x.operation_id = c.operation_id offset 0) p
-         where p.currency = of_currency and tekil.counts_for(merchant, p.merchant_id, p.collection_account_id));
+    queued constant uuid[] := array(select * from tekil.queued_payments(merchant, of_currency));
 begin
     return tekil.unsettled_sums(merchant, of_currency, left_out, false) + (
         with journal as materialized (
             select substr(x.item_subject, 9)::uuid as operation_id, x.item_kind as kind, x.amount_minor
               from tekil.journal_line x where x.item_subject like 'payment/%' and x.currency = of_currency),
-        -- A refund or a case has reserved this much of a payment, so it is missing from the available money already.
-        reserved as materialized (
-            select r.operation_id, r.amount_minor from tekil.refund r
-             where r.status in ('Processing', 'Unknown') and r.charge_reference is null
-            union all
-            select c.operation_id, h.wanted_minor from tekil.case_hold h
-             cross join lateral (select * from tekil.reconciliation_case x where x.case_id = h.case_id offset 0) c
-             where c.kind in ('late_decline', 'unexpected_refund') and c.line_id is null),
+        reserved as materialized (select * from tekil.reserved_of_payments()),
+        -- The payments whose stored items may differ from the truth.
         corrected as (
             select o.operation_id, bool_or(o.is_queued) as is_queued
               from (select unnest(queued), true
@@ -119,6 +110,7 @@ begin
                                where (select tekil.is_backfilling('sum_open_items')) and x.is_summed is null
                    ) o (operation_id, is_queued)
              group by o.operation_id),
+        -- Their stored items, and the recomputed ones that replace those of a queued payment.
         item as (
             select i.*, not o.is_queued as is_current
               from corrected o
@@ -126,21 +118,46 @@ begin
                                   where x.operation_id = o.operation_id offset 0) i
             union all
             select i.*, true from tekil.payment_clearing_items(queued) i),
+        item_or_journal as (
+            select i.operation_id, i.kind, i.amount_minor, i.is_summed, i.is_current from item i
+             where i.currency = of_currency and tekil.is_unreported_money(i.kind, i.account_id)
+               and i.provider_id <> all (left_out) and tekil.counts_for(merchant, i.merchant_id, i.account_id)
+            union all
+            select j.operation_id, j.kind, j.amount_minor, null, null from journal j),
+        -- The amount in the stored sums, and the true one. A journal entry counts only with a current item of its kind.
         by_kind as (
             select k.operation_id, sum(k.amount_minor) filter (where k.is_summed) as summed_minor,
                    case when bool_or(k.is_current) then sum(k.amount_minor) filter (where k.is_current is not false) end
                        as true_minor
-              from (select i.operation_id, i.kind, i.amount_minor, i.is_summed, i.is_current from item i
-                     where i.currency = of_currency and tekil.is_unreported_money(i.kind, i.account_id)
-                       and i.provider_id <> all (left_out) and tekil.counts_for(merchant, i.merchant_id, i.account_id)
-                    union all
-                    select j.operation_id, j.kind, j.amount_minor, null, null from journal j) k
-             group by k.operation_id, k.kind)
-        select coalesce(sum(greatest(p.true_minor, 0) - greatest(p.summed_minor, 0)), 0)
-          from (select sum(x.summed_minor) as summed_minor, sum(x.true_minor) as true_minor
-                  from (table by_kind union all select r.operation_id, null, -r.amount_minor from reserved r) x
-                 group by x.operation_id) p);
+              from item_or_journal k group by k.operation_id, k.kind),
+        by_payment as (
+            select sum(x.summed_minor) as summed_minor, sum(x.true_minor) as true_minor
+              from (table by_kind union all select r.operation_id, null, -r.amount_minor from reserved r) x
+             group by x.operation_id)
+        select coalesce(sum(greatest(p.true_minor, 0) - greatest(p.summed_minor, 0)), 0) from by_payment p);
 end
+$$;
+
+-- The payments that count for a merchant, and have changed since their items were stored. Its caller inlines it.
+create or replace function tekil.queued_payments(merchant bigint, of_currency text) returns setof uuid
+    language sql stable
+as $$
+    select c.operation_id from (select distinct x.operation_id from tekil.clearing_change x) c
+     cross join lateral (select * from tekil.payment x where x.operation_id = c.operation_id offset 0) p
+     where p.currency = of_currency and tekil.counts_for(merchant, p.merchant_id, p.collection_account_id)
+$$;
+
+-- The amounts that refunds and cases have reserved of payments, which are missing from the available money already.
+-- Its caller inlines it.
+create or replace function tekil.reserved_of_payments() returns table (operation_id uuid, amount_minor bigint)
+    language sql stable
+as $$
+    select r.operation_id, r.amount_minor from tekil.refund r
+     where r.status in ('Processing', 'Unknown') and r.charge_reference is null
+    union all
+    select c.operation_id, h.wanted_minor from tekil.case_hold h
+     cross join lateral (select * from tekil.reconciliation_case x where x.case_id = h.case_id offset 0) c
+     where c.kind in ('late_decline', 'unexpected_refund') and c.line_id is null
 $$;
 
 -- The reported money that is not available yet, other than at the providers `left_out`. An account whose sum is
