@@ -64,6 +64,39 @@ private Q_SLOTS:
         QCOMPARE(m_desk->sql("select count(*) from tekil.settlement_line where other_refs ->> 'alias' = 'ch_1'"), "2"s);
     }
 
+    void aLineCompletesAnUnknownPaymentUnderItsPreparedId_data()
+    {
+        QTest::addColumn<QString>("known");
+        QTest::addColumn<QString>("prepared");
+        QTest::addColumn<QString>("expected");
+        QTest::addColumn<bool>("readsOthers");
+        QTest::newRow("prepared") << "pi_2" << "pi_2" << "pi_2" << false;
+        QTest::newRow("never prepared") << "" << "" << "ch_2" << false;
+        QTest::newRow("replaced by a response") << "ch_2" << "pi_2" << "pi_2" << true;
+    }
+    void aLineCompletesAnUnknownPaymentUnderItsPreparedId()
+    {
+        QFETCH(const QString, known);
+        QFETCH(const QString, prepared);
+        QFETCH(const QString, expected);
+        QFETCH(const bool, readsOthers);
+        const Wanted lost = m_desk->unknown("2", 500);
+        m_desk->sql("update tekil.payment set provider_reference = nullif('" + known.toStdString()
+                    + "', '') where invoice_id = '2'");
+        m_desk->sql("insert into tekil.prepared_charge (provider_id, reference, operation_id) "
+                    "select provider_id, 'pi_other' || n, operation_id from tekil.payment, generate_series(1, 1000) n "
+                    "where invoice_id = '1' union all select provider_id, r, operation_id from tekil.payment, "
+                    "nullif('"
+                    + prepared.toStdString() + "', '') r where invoice_id = '2' and r is not null");
+        settle({SettlementBooks::lineOf(lost, "ch_2")});
+        QCOMPARE(m_desk->sql("select status || ' ' || provider_reference from tekil.payment where invoice_id = '2'"),
+                 "Completed " + expected.toStdString());
+        must(m_desk->engine.exec("select pg_stat_force_next_flush()"));
+        QCOMPARE(m_desk->sql("select seq_tup_read + idx_tup_fetch >= 1000 from pg_stat_user_tables "
+                             "where relname = 'prepared_charge'"),
+                 readsOthers ? "t"s : "f"s);
+    }
+
     void aLineThatOperatorsHavePostedIsLeftAlone()
     {
         reportStripe("charge", "351.00", "ch_1");

@@ -86,8 +86,9 @@ begin
     -- Refunds need the prepared charge's id (pi_…), so an id of another type (ch_…) does not replace it.
     select tekil.complete_charged(coalesce(array_agg(c.payment_id), '{}'), array_agg(c.reference), instance) into completed
       from (select distinct on (t.payment_id) t.payment_id,
-                   coalesce((select max(x.reference) from tekil.prepared_charge x where x.operation_id = t.payment_id
-                                and split_part(x.reference, '_', 1) <> split_part(t.reference, '_', 1)), t.reference) as reference
+                   coalesce((select r.reference from tekil.prepared_reference(t.payment_id) r (reference)
+                              where split_part(r.reference, '_', 1) <> split_part(t.reference, '_', 1)),
+                            t.reference) as reference
               from unnest(told) t
              where t.verdict = 'charged' order by t.payment_id, t.line_id) c;
     perform tekil.ask_for_aliases(completed);

@@ -328,3 +328,16 @@ as $$
        and (b.provider_ref in (l.provider_ref, l.original_ref) or b.original_ref = l.original_ref);
 $$;
 grant execute on function tekil.name_by_match(bigint, bigint[]) to tekil_engine;
+
+-- The id under which a payment's charge was prepared, if it was. That is the payment's reference, unless a response has
+-- replaced it. Only then are all of the provider's prepared charges read, because they have no index by payment.
+create or replace function tekil.prepared_reference(payment uuid) returns text
+    language sql stable
+begin atomic
+    select coalesce((select c.reference from tekil.prepared_charge c
+                      where c.provider_id = p.provider_id and c.reference = p.provider_reference),
+                    (select max(c.reference) from tekil.prepared_charge c
+                      where c.provider_id = p.provider_id and c.operation_id = p.operation_id))
+      from tekil.payment p where p.operation_id = payment and p.provider_reference is not null;
+end;
+grant execute on function tekil.prepared_reference(uuid) to tekil_engine;
