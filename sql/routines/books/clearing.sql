@@ -16,7 +16,7 @@ declare
     due tekil.clearing_payout;
     provider bigint;
 begin
-    if exists (select from tekil.clearing_change offset most / 4) and tekil.refresh_clearing_items(most) then
+    if exists (select from tekil.clearing_change offset most / 32) and tekil.refresh_clearing_items(most) then
         return true;
     end if;
     -- A shared provider's lines have an owner only once they are judged.
