@@ -3420,7 +3420,7 @@ CREATE TABLE stored_attempt (
     CONSTRAINT provider_attempt_attempt_check CHECK (attempt > 0),
     CONSTRAINT provider_attempt_check CHECK ((state = 'open'::text) = (ended_at IS NULL)),
     CONSTRAINT provider_attempt_state_check CHECK (state = ANY (ARRAY['open'::text, 'answered'::text, 'no_answer'::text, 'not_sent'::text]))
-) WITH (fillfactor=30, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
+) WITH (autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000, fillfactor=100);
 
 CREATE TABLE stored_reservation (
     -- The payment's, or the refund's own; tekil.verify holds that it exists.
