@@ -49,8 +49,23 @@ select exists (select from tekil.closed_day)
 update tekil.idempotency_record r set expires_at = now() where r.status in ('Completed', 'Failed')
 
 -- name: stored
--- The size of the database.
-select pg_database_size(current_database())
+-- The size of the database, by the parts that a payment is stored in.
+with part (name, tables) as (
+    values ('payment', array['payment', 'business_identity', 'refund']),
+           ('key', array['idempotency_record']),
+           ('attempt', array['stored_attempt']),
+           ('references', array['charge_alias', 'prepared_charge', 'compact_reference']),
+           ('ledger', array['ledger_transaction', 'ledger_entry']),
+           ('history', array['key_event', 'payment_state_change', 'webhook_receipt', 'merchant_event']),
+           ('report', array['settlement_line_all', 'settlement_match_all', 'clearing_line', 'payout_line_all']),
+           ('queues', array['outbox_message', 'webhook_delivery', 'clearing_change', 'clearing_open_item',
+                            'unsettled_line'])),
+sized as (
+    select p.name, sum(pg_total_relation_size(('tekil.' || t.name)::regclass))::bigint as bytes
+      from part p, unnest(p.tables) t (name) group by p.name)
+select s.name, s.bytes from sized s
+union all
+select 'rest', pg_database_size(current_database()) - (select sum(s.bytes) from sized s)::bigint
 
 -- name: request_backends
 -- The sessions that serve only requests and their messages.

@@ -2,6 +2,7 @@
 // approved close, while the next day's payments arrive. See app/bench/README.md for the method.
 #include "app/bench/measurements/bench.h"
 #include "app/bench/measurements/card_shop.h"
+#include "app/bench/measurements/day_storage.h"
 #include "app/bench/measurements/interrupt.h"
 #include "app/bench/measurements/machine.h"
 #include "app/bench/measurements/provider_report.h"
@@ -113,7 +114,8 @@ private:
     Result<void> step(const std::string& name, const std::string& label, const Work& work);
     Result<void> closingStep(const std::string& name, const std::string& label, const Work& work);
     Result<void> await(const sql::Statement& condition, const db::Params& params = {});
-    Result<void> measureSize(std::int64_t& bytes);
+    Result<void> measureSize(PartBytes& parts) { return measureParts(m_site.owner(), parts); }
+    Result<void> vacuum() { return doneIf(runLong(m_site.owner(), sql::bench::site::vacuum)); }
     Result<void> addOperator(const std::string& login, std::optional<db::Connection>& session);
     Result<void> moveMidnight(std::int64_t seconds);
     milliseconds allCpu() const;
@@ -129,7 +131,8 @@ private:
     std::int64_t m_soldByMorning = 0;
     std::string m_date;
     ProviderReport m_file;
-    std::int64_t m_emptyBytes = 0, m_eveningBytes = 0, m_morningBytes = 0, m_closedBytes = 0, m_importKiB = 0;
+    DayStorage m_storage;
+    std::int64_t m_importKiB = 0;
     milliseconds m_lastCpu{}, m_paymentsCpu{}, m_closingCpu{};
     milliseconds m_usualTime{}, m_usualCpu{}; // of backgroundCpu() while the usual latencies were taken
     LoadResult m_usual, m_closing, m_neighbourUsual, m_neighbour;
@@ -146,7 +149,7 @@ Result<void> Day::play(const std::string& webhookUrl)
         [&] { return read("Before", 402); },
         [&] {
             m_soldByMorning = m_shop.sold();
-            return measureSize(m_morningBytes);
+            return measureSize(m_storage.morning);
         },
         [&] { return closingStep("import", "report: import", [&] { return importReport(); }); },
         [&] { return closingStep("fees", "report: fees posted", [&] { return awaitFees(); }); },
@@ -154,7 +157,8 @@ Result<void> Day::play(const std::string& webhookUrl)
         [&] { return read("After", 201); },
         [&] { return closingStep("close", "day close", [&] { return closeDay(); }); },
         [&] { return await(sql::bench::day::hasTraded, db::Params().add(CardShop::kPending)); },
-        [&] { return measureSize(m_closedBytes); },
+        [&] { return vacuum(); },
+        [&] { return measureSize(m_storage.closed); },
         [&] { return step("verify", "verify", [&] { return m_site.verify(m_report); }); },
         [&] { return judge(); },
         [&] { return m_site.describe(m_report); },
@@ -168,7 +172,7 @@ Result<void> Day::setUp(const std::string& webhookUrl)
     return inOrder({[&] { return moveMidnight(m_began - 3600); }, // so that the day does not end by itself
                     [&] { return m_shop.setUp(webhookUrl); }, [&] { return addOperator("maker", m_maker); },
                     [&] { return addOperator("checker", m_checker); }, [&] { return m_site.startEngine(); },
-                    [&] { return measureSize(m_emptyBytes); }});
+                    [&] { return measureSize(m_storage.empty); }});
 }
 
 Result<void> Day::addOperator(const std::string& login, std::optional<db::Connection>& session)
@@ -203,7 +207,7 @@ Result<void> Day::trade()
         return await(sql::bench::day::hasTraded, db::Params().add(CardShop::kPending));
     });
     m_paymentsCpu = m_lastCpu;
-    return done ? measureSize(m_eveningBytes) : done;
+    return done ? measureSize(m_storage.evening) : done;
 }
 
 Result<void> Day::endDay()
@@ -221,16 +225,17 @@ Result<void> Day::endDay()
 // A day would pass before that, so the rows that make the keys due are vacuumed before the engine's work is measured.
 Result<void> Day::expireKeys()
 {
-    const auto vacuum = [&] { return doneIf(runLong(m_site.owner(), sql::bench::site::vacuum)); };
+    const Work vacuumed = [this] { return vacuum(); };
     return inOrder({[&] {
                         const Progress progress("ageing the keys", m_shop);
                         m_site.stopEngine();
-                        return inOrder({vacuum,
+                        return inOrder({vacuumed,
                                         [&] { return doneIf(runLong(m_site.owner(), sql::bench::day::expireKeys)); },
-                                        vacuum});
+                                        vacuumed});
                     },
-                    [&] { return m_site.startEngine(); },
-                    [&] { return step("expiry", "key expiry", [&] { return m_site.awaitPurge("0"); }); }, vacuum});
+                    [&] { return measureSize(m_storage.beforeExpiry); }, [&] { return m_site.startEngine(); },
+                    [&] { return step("expiry", "key expiry", [&] { return m_site.awaitPurge("0"); }); },
+                    [&] { return measureSize(m_storage.afterExpiry); }, vacuumed});
 }
 
 // The first load of each kind warms up the engine's connections and plans.
@@ -363,11 +368,9 @@ void Day::addTotals()
     m_report.figure("enginePeak", "memory of the engine, at most", m_site.enginePeakKiB() / 1024, "MiB");
     m_report.figure("importPeak", "memory of the import, at most", m_importKiB / 1024, "MiB");
     m_report.figure("bankPeak", "memory of tekil-bank, at most", peakResidentKiB(m_site.bankPid()) / 1024, "MiB");
-    const std::int64_t evening = (m_eveningBytes - m_emptyBytes) / m_payments;
-    m_report.figure("eveningBytes", "stored for each payment by the evening", evening, "B");
-    m_report.figure(
-        "closedBytes", "stored for each payment of the closed day",
-        evening + (m_closedBytes - m_morningBytes - (m_shop.sold() - m_soldByMorning) * evening) / m_payments, "B");
+    m_storage.payments = m_payments;
+    m_storage.laterPayments = m_shop.sold() - m_soldByMorning;
+    m_storage.addFigures(m_report);
 }
 
 // Reports a step's time, and all CPU time of Tekil and PostgreSQL during it.
@@ -443,14 +446,6 @@ Result<void> Day::await(const sql::Statement& condition, const db::Params& param
             return on;
     }
     return Error{ErrorCode::Refused, "timed out while waiting for " + std::string(condition.name)};
-}
-
-Result<void> Day::measureSize(std::int64_t& bytes)
-{
-    const auto size = m_site.owner().run(sql::bench::day::stored, {}, db::Mode::Reads);
-    if (size)
-        bytes = size->int64(0, 0);
-    return doneIf(size);
 }
 
 } // namespace

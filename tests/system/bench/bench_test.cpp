@@ -184,7 +184,7 @@ void BenchTest::aWholeDayIsClosed()
     // 20 stay Unknown and 9 are declined. Six are refunded, unless one of them tops up a wallet.
     const bool hasWallets = options.contains(QLatin1String("--wallets"));
     QCOMPARE(figure(trimmed(ended.output), "lines"), std::string(hasWallets ? "176" : "177"));
-    for (const char* name : {"cpuRatio", "balancesAfter", "enginePeak", "eveningBytes"})
+    for (const char* name : {"cpuRatio", "balancesAfter", "enginePeak", "eveningBytes", "ledgerBytes"})
         QVERIFY2(std::stod("0" + figure(trimmed(ended.output), name)) > 0, name);
     QVERIFY(fs::is_empty(place.root));
 }
