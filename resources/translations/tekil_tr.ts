@@ -16086,8 +16086,8 @@
         <translation>kayıt yok; tahsil edilirse:</translation>
     </message>
     <message>
-        <source>refunds and adjustments</source>
-        <translation>iadeler ve düzeltmeler</translation>
+        <source>fees, refunds and adjustments</source>
+        <translation>ücretler, iadeler ve düzeltmeler</translation>
     </message>
     <message>
         <source>corrected</source>

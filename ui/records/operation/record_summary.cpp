@@ -177,7 +177,7 @@ void RecordSummary::setRecord(const PaymentRecord& record, std::int64_t nowUs)
                           isPosted                      ? QString()
                           : record.wouldWrite.isEmpty() ? tr("none posted")
                                                         : tr("none posted; if charged:"));
-    m_laterEntries->setEntries(entryLines(record.laterEntries, true), tr("refunds and adjustments"));
+    m_laterEntries->setEntries(entryLines(record.laterEntries, true), tr("fees, refunds and adjustments"));
     m_laterEntries->setVisible(!record.laterEntries.isEmpty());
 }
 
