@@ -1,7 +1,7 @@
 -- A page of the inbox, by time or by weight: the amount (whatever its currency), the amount times its age at :as_of if that is not 0,
 -- or with :by_deadline the time left. With it come the count of all pages, whether the assignee is signed out, and whether an engine
 -- runs that makes status inquiries.
--- The first page by time takes its last row's time from `hit`, so that it reads only its own rows in full.
+-- The first page by time takes its rows' times from `hit`, so that it does not pass over the pending operations a second time.
 with hit as materialized (
     select u.opened_at from console.inbox u where true
 {{where}}
@@ -61,10 +61,10 @@ select page.item_id, page.opened_us, page.weight::text, :as_of::bigint as as_of_
 --@ order oldest
  order by u.opened_at, u.item_id collate "C"
 --@ order first_newest
-   and u.opened_at >= (select min(h.opened_at) from (select opened_at from hit order by 1 desc limit :limit) h)
+   and u.opened_at = any (array(select opened_at from hit order by 1 desc limit :limit))
  order by u.opened_at desc, u.item_id collate "C" desc
 --@ order first_oldest
-   and u.opened_at <= (select max(h.opened_at) from (select opened_at from hit order by 1 limit :limit) h)
+   and u.opened_at = any (array(select opened_at from hit order by 1 limit :limit))
  order by u.opened_at, u.item_id collate "C"
 --@ order heaviest
  order by k.weight desc, u.item_id collate "C" desc

@@ -13,6 +13,9 @@ as $$
 #variable_conflict use_column
 declare
     result tekil.closed_day_item; -- a column that a later release adds stays null
+    period_end constant timestamptz := (select max(d.ends_at) from tekil.days_to_close(last_day) d); -- bounds the index scans
+    first_day constant date := (select min(d.day) from tekil.days_to_close(last_day) d);
+    paid_later constant text[] := '{bank_debit,bank_transfer,credit_approval}'; -- such a pending payment is listed once it is overdue
 begin
     for result in
     with days as materialized (select * from tekil.days_to_close(last_day)),
@@ -25,17 +28,31 @@ begin
         select w.kind || '/' || w.object_id,
                case when w.status = 'Unknown' then 'unknown_' || w.kind when w.kind = 'file' then 'held_file'
                     when w.cause in ('suspense', 'debt') then w.cause else 'case' end,
-               case w.kind when 'refund' then w.payment_id::text else w.object_id end, w.provider_id,
+               w.object_id, w.provider_id,
                case w.kind when 'case' then w.cause else w.reference end,
                case w.kind when 'case' then tekil.case_amount(w.object_id::bigint, p.ends_at) else w.amount_minor end, w.currency, w.opened_at
           from period p join tekil.waiting_item w on w.opened_at < p.ends_at
-         where w.kind in ('payment', 'refund', 'withdrawal', 'case', 'file') and w.status <> 'quarantined'
-        union all -- not in the inbox yet, but their money may belong to these days
-        select n.kind || '/' || n.id, 'unknown_' || n.kind, o.payment_id::text, o.provider_id,
-               (select x.invoice_id from tekil.payment x where x.operation_id = o.payment_id), o.amount_minor, o.currency, o.created_at
-          from period p, tekil.pending_operation n, lateral (select * from tekil.operation x where x.operation_id = n.reported_id limit 1) o
-         where n.kind <> 'withdrawal' and (n.kind <> 'payment' or n.reason not in ('bank_debit', 'bank_transfer', 'credit_approval'))
-           and n.overdue_at > statement_timestamp() and o.created_at < p.ends_at
+         where w.kind in ('withdrawal', 'case', 'file') and w.status <> 'quarantined'
+        union all -- also the pending ones, which are not in the inbox yet: their money may belong to these days
+        select 'payment/' || r.operation_id, 'unknown_payment', r.operation_id::text, r.provider_id, r.invoice_id, r.amount_minor, r.currency,
+               r.created_at
+          from tekil.idempotency_record r
+         where r.status = 'Unknown' and r.kind = 'payment' and r.created_at < period_end
+           and (exists (select from tekil.current_pending_report n where n.operation_id = r.operation_id and n.reason = any (paid_later))
+                and exists (select from tekil.payment p
+                             where p.operation_id = r.operation_id and p.unknown_reason not in ('not_found', 'amount_mismatch'))) is not true
+        union all -- a pending one has its step's amount and time
+        select 'payment/' || u.operation_id, 'unknown_payment', u.operation_id::text, u.provider_id, u.invoice_id,
+               coalesce(s.amount_minor, u.amount_minor), u.currency, coalesce(s.created_at, u.since)
+          from tekil.unknown_staged_payment u
+          left join lateral (select x.reason from tekil.current_pending_report x where x.operation_id = u.pending_id limit 1) n on true
+          left join lateral (select x.amount_minor, x.created_at from tekil.payment_step x
+                              where x.operation_id = u.pending_id and n.reason <> all (paid_later) limit 1) s on true
+         where u.created_at < period_end and coalesce(s.created_at, u.since) < period_end and (n.reason = any (paid_later)) is not true
+        union all
+        select 'refund/' || f.refund_id, 'unknown_refund', f.operation_id::text, f.provider_id,
+               (select x.invoice_id from tekil.payment x where x.operation_id = f.operation_id), f.amount_minor, f.currency, f.created_at
+          from tekil.refund f where f.status = 'Unknown' and f.created_at < period_end
         union all
         select 'file/' || f.file_id, 'quarantined_file', f.file_id::text, f.provider_id, f.name, null, null, f.imported_at
           from period p join tekil.quarantined_file f on f.imported_at >= p.starts_at and f.imported_at < p.ends_at
@@ -58,7 +75,7 @@ begin
           from period p, tekil.bank_comparison((select min(d.day) from days d), last_day) b where b.matched_minor <> b.posted_minor)
     select last_day, i.*, c.note, c.operator_id, c.carried_at
       from items i
-      left join lateral (select * from tekil.day_carry x where x.item = i.item and x.day in (select d.day from days d)
+      left join lateral (select * from tekil.day_carry x where x.item = i.item and x.day between first_day and last_day
                           order by x.carried_at desc limit 1) c on true
     loop
         return next result;

@@ -144,7 +144,7 @@ as $$
       from (select * from tekil.closed_day_item x where x.day = of_day
             union all
             select * from tekil.day_checklist(of_day) where of_day <= current_date + 2) i
-     cross join (select console.reads_customers() or session_user = current_user as reads_notes) m
+     cross join (select (select console.reads_customers() or session_user = current_user) as reads_notes) m -- once
       left join tekil.provider v on v.provider_id = i.provider_id
       left join tekil.currency c on c.code = i.currency
       left join tekil.operator o on o.operator_id = i.operator_id

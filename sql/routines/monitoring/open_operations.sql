@@ -84,18 +84,35 @@ select o.kind, o.id, o.operation_id as reported_id, coalesce(o.pending_reason, o
         select 'withdrawal', x.withdrawal_id, e.operation_id, e.at, e.pending_reason, 'in_transit', x.unknown_reason
           from tekil.withdrawal x join tekil.provider_report e on e.operation_id = x.withdrawal_id and e.code = 'pending'
          where x.completed_at is null and x.status = 'Unknown') o,
-       (select jsonb '{"customer_action":"1 hour", "insufficient_funds":"1 hour", "processing":"24 hours", "review":"72 hours",
-                       "credit_approval":"72 hours", "in_transit":"168 hours", "bank_transfer":"168 hours", "bank_debit":"336 hours"}' as periods) w
+       tekil.pending_period w
  where o.cause not in ('not_found', 'amount_mismatch')
    and (select true from tekil.provider_report x where x.operation_id = o.operation_id and x.code <> 'pending' limit 1) is null;
 grant select on tekil.pending_operation to tekil_engine;
 
 -- The staged payments that are Unknown. `since` is the start of the step that has no outcome, or of the doubt: a hold may be
--- days older. open_id is that step, if there is one.
+-- days older. open_id is that step, if there is one. A report on pending_id can make the payment pending.
 create or replace view tekil.unknown_staged_payment as
 select p.operation_id, p.merchant_id, p.idempotency_key, p.provider_id, p.invoice_id, p.amount_minor, p.currency, p.created_at,
-       coalesce(o.created_at, p.updated_at) as since, o.operation_id as open_id, p.unknown_reason
+       coalesce(o.created_at, p.updated_at) as since, o.operation_id as open_id, p.unknown_reason,
+       case when p.unknown_reason in ('page_overdue', 'pending') then coalesce(o.operation_id, p.operation_id)
+            when p.unknown_reason not in ('not_found', 'amount_mismatch') then o.operation_id end as pending_id
   from tekil.payment p
   left join lateral (select x.operation_id, x.created_at from tekil.payment_step x
                       where x.payment_id = p.operation_id and x.completed_at is null limit 1) o on true
  where p.stage = 'Unknown';
+
+-- The reports that make an Unknown payment, step or refund pending and not overdue, if its cause allows that. This is
+-- tekil.pending_operation for a reader that starts from the operations, and need not find them a second time.
+create or replace view tekil.current_pending_report as
+select e.operation_id, coalesce(e.pending_reason, 'processing') as reason
+  from tekil.provider_report e, tekil.pending_period w
+ where e.code = 'pending'
+   and e.at + coalesce(w.periods ->> e.pending_reason, w.periods ->> 'processing')::interval > statement_timestamp()
+   and exists (select from tekil.provider_report x
+                where x.operation_id = e.operation_id and x.code <> 'pending') is not true;
+
+-- How long an operation may be pending, by reason.
+create or replace view tekil.pending_period as
+select jsonb '{"customer_action":"1 hour", "insufficient_funds":"1 hour", "processing":"24 hours", "review":"72 hours",
+               "credit_approval":"72 hours", "in_transit":"168 hours", "bank_transfer":"168 hours",
+               "bank_debit":"336 hours"}' as periods;

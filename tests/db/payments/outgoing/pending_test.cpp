@@ -3,6 +3,7 @@
 #include "tests/support/copied_payments.h"
 #include "tests/support/test_main.h"
 
+#include <QFile>
 #include <QTest>
 
 using namespace tekil;
@@ -23,6 +24,39 @@ class PendingTest : public QObject {
             "(select count(*) from tekil.alarm_conditions(now() + interval '61 minutes') where kind in ('unknown', "
             "'refund', 'withdrawal')), "
             "(select max(unknown_payments + unknown_refunds) from tekil.metric_sample where scope = 'all'))");
+    }
+
+    static std::string pendingPayment(Treasury& shop, const std::string& reason)
+    {
+        shop.finish(shop.accepted(OperationKind::Charge),
+                    {.code = "pending", .httpStatus = 200, .answer = "{\"pendingReason\":\"" + reason + "\"}"});
+        return shop.books.sql("select operation_id from tekil.provider_report");
+    }
+
+    static std::int64_t rowsRead(const Treasury& shop, const std::string& statement)
+    {
+        db::Connection root = connectTo(shop.books.database, "postgres");
+        must(root.exec("begin; set local enable_seqscan = off; set local max_parallel_workers_per_gather = 0"));
+        const std::int64_t before = must(root.exec(kRowsRead)).int64(0, 0);
+        must(root.exec(statement));
+        return must(root.exec(kRowsRead)).int64(0, 0) - before;
+    }
+
+    // The console's statement for the first page of the inbox.
+    static std::string firstPage(const QString& order)
+    {
+        QFile file(QString::fromStdString(sourceDirectory() + "/sql/console/inbox/list.sql"));
+        if (!file.open(QIODevice::ReadOnly))
+            qFatal("cannot read %s", qPrintable(file.fileName()));
+        const QString text = QString::fromUtf8(file.readAll());
+        return text.section("--@"_L1, 0, 0)
+            .replace("{{order}}"_L1, text.section("--@ order "_L1 + order, 1, 1).section("--@"_L1, 0, 0))
+            .remove("{{where}}"_L1)
+            .remove("{{after}}"_L1)
+            .replace(":as_of"_L1, "0"_L1)
+            .replace(":by_deadline"_L1, "false"_L1)
+            .replace(":limit"_L1, "50"_L1)
+            .toStdString();
     }
 
 private Q_SLOTS:
@@ -70,9 +104,7 @@ private Q_SLOTS:
     {
         Treasury shop;
         shop.books.sql("update tekil.action_limit set value = 1 where limit_id = 'alarm_unknown_age'");
-        const OperationPtr operation = shop.accepted(OperationKind::Charge);
-        shop.finish(operation, {.code = "pending", .httpStatus = 200, .answer = R"({"pendingReason":"bank_debit"})"});
-        const std::string id = shop.books.sql("select operation_id from tekil.provider_report");
+        const std::string id = pendingPayment(shop, "bank_debit");
         db::Connection root = connectTo(shop.books.database, "postgres");
         // The gauge and the alarm's count after one more sample, and the rows that both read.
         const auto sample = [&root] {
@@ -110,6 +142,80 @@ private Q_SLOTS:
         QCOMPARE(sample().first, "0 0"s);
         QCOMPARE(sample().first, "0 0"s);
         QCOMPARE(shop.books.sql("select count(*) from tekil.surveyed_unknown"), "0"s);
+    }
+
+    void theChecklistOmitsADebitOnlyWhileItIsPending_data() // NOLINT(readability-identifier-naming): QTest's name
+    {
+        QTest::addColumn<QString>("kind");
+        for (const char* kind : {"payment", "authorization", "checkout", "capture", "cancellation", "refund"})
+            QTest::newRow(kind) << kind;
+    }
+    void theChecklistOmitsADebitOnlyWhileItIsPending()
+    {
+        const QFETCH(QString, kind);
+        Treasury shop;
+        shop.finish(shop.accepted(operationKindFromName(kind.toStdString()).value()),
+                    {.code = "pending", .httpStatus = 200, .answer = R"({"pendingReason":"bank_debit"})"});
+        db::Connection root = connectTo(shop.books.database, "postgres");
+        // Pending operations, inbox items and checklist items after a change that is rolled back.
+        const auto after = [&root](const std::string& change) {
+            const std::string counts(
+                must(
+                    root.exec("begin; set local session_replication_role = replica; " + change
+                              + "; select concat_ws(' ', (select count(*) from tekil.pending_operation where "
+                                "overdue_at > now()), (select count(*) from console.inbox where status = 'Unknown'), "
+                                "(select count(*) from tekil.day_checklist(current_date + 1) where kind ~ 'unknown'))"))
+                    .text(0, 0));
+            must(root.exec("rollback"));
+            return counts;
+        };
+        QCOMPARE(after("select"), kind == "refund"_L1 ? "1 0 1"s : "1 0 0"s);
+        QCOMPARE(after("update tekil.provider_report set pending_reason = null"), "1 0 1"s);
+        QCOMPARE(after("update tekil.provider_report set at = at - interval '15 days'"), "0 1 1"s);
+        QCOMPARE(after("delete from tekil.provider_report"), "0 1 1"s);
+        QCOMPARE(after("insert into tekil.provider_report select operation_id, 'posting_failed' from "
+                       "tekil.provider_report"),
+                 "0 1 1"s);
+        const auto withCause = [&](const std::string& cause) {
+            return after("update tekil."s + (kind == "refund"_L1 ? "refund" : "payment") + " set unknown_reason = '"
+                         + cause + "' where unknown_reason is not null");
+        };
+        QCOMPARE(withCause("no_answer"), after("select"));
+        QCOMPARE(withCause("not_found"), "0 1 1"s);
+        QCOMPARE(withCause("amount_mismatch"), "0 1 1"s);
+    }
+
+    void readersOfABacklogReadLittleForEachPayment()
+    {
+        struct Reader {
+            std::string statement;
+            double mostRows = 0; // of tables and indexes, for each further pending payment
+            std::int64_t few = 0;
+        };
+        std::vector<Reader> readers{{"select * from console.inbox where record_id = md5('copy10')::uuid", 0.05},
+                                    {"select * from tekil.day_checklist(current_date - 5)", 0.05},
+                                    {"select * from tekil.day_checklist(current_date - 1)", 6},
+                                    {firstPage(u"first_oldest"_s), 10},
+                                    {firstPage(u"first_newest"_s), 10}};
+        Treasury shop;
+        const std::string id = pendingPayment(shop, "review");
+        const auto addPending = [&](int hoursAgo) {
+            copyPayment(shop.books.database, id, 500,
+                        shop.books.sql("select now() - interval '" + std::to_string(hoursAgo) + " hours'"));
+            // The oldest and the newest are overdue, so a page spans all the others.
+            shop.books.sql("update tekil.provider_report set at = at - interval '15 days' where at = (select min(at) "
+                           "from tekil.provider_report) or at = (select max(at) from tekil.provider_report where "
+                           "operation_id <> '"
+                           + id + "')");
+        };
+        addPending(60);
+        for (Reader& reader : readers)
+            reader.few = rowsRead(shop, reader.statement);
+        addPending(55);
+        for (const Reader& reader : readers) {
+            const double each = static_cast<double>(rowsRead(shop, reader.statement) - reader.few) / 500;
+            QVERIFY2(each <= reader.mostRows, (std::to_string(each) + " rows: " + reader.statement).c_str());
+        }
     }
 
     void aLaterReportStartsTheWaitAndAnotherAmountEndsIt()
