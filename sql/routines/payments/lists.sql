@@ -19,6 +19,9 @@ declare
     oldest constant timestamptz := coalesce(timestamptz 'epoch' + interval '1 us' * (filters ->> 'createdFrom')::bigint, '-infinity');
     sources constant text[] := tekil.list_sources(list, merchant, filters);
     wanted_status constant text := filters ->> 'status';
+    wanted_invoice constant text := coalesce(filters ->> 'invoiceId', filters ->> 'reference');
+    wanted_customer constant text := filters ->> 'customerId';
+    wanted_pairs constant jsonb := filters -> 'metadata';
     upper_at timestamptz := coalesce(timestamptz 'epoch' + interval '1 us' * (filters ->> 'createdTo')::bigint, 'infinity');
     upper_id uuid := nil;
     round_size int := most;
@@ -39,12 +42,17 @@ begin
     end if;
     -- The created_at of a payment or withdrawal is the time of its claim, and its row may commit much later. Until then its record
     -- stands for it, so that it does not appear behind a cursor. These records also find the payments that are Processing.
+    -- No index orders them, so all are read. They are filtered here, because a lookup of each would cost several times as much.
     if list in ('payments', 'withdrawals') and coalesce(wanted_status, 'Processing') = 'Processing' then
         select array_agg(r.operation_id), array_agg(r.created_at) into open_ids, open_times
-          from (select x.operation_id, x.created_at, x.merchant_id, x.kind from tekil.idempotency_record x
-                 where x.status = 'Processing' offset 0) r
+          from (select x.operation_id, x.created_at, x.merchant_id, x.kind, x.invoice_id, x.customer_id, x.metadata
+                  from tekil.idempotency_record x where x.status = 'Processing' offset 0) r
          where r.merchant_id = merchant and r.kind = any (case list when 'payments' then '{payment,authorization,checkout}'
-                                                                    else '{withdrawal}' end::text[]);
+                                                                    else '{withdrawal}' end::text[])
+           and r.created_at between oldest and upper_at
+           and (wanted_invoice is null or r.invoice_id = wanted_invoice)
+           and (wanted_customer is null or r.customer_id = wanted_customer)
+           and (wanted_pairs is null or r.metadata::jsonb @> wanted_pairs);
     end if;
     loop
         chosen := null;

@@ -218,6 +218,23 @@ private Q_SLOTS:
         }
     }
 
+    void aSearchReadsEachProcessingPaymentOnce()
+    {
+        Treasury shop;
+        shop.accepted(OperationKind::Charge);
+        const std::string id = shop.books.sql("select operation_id from tekil.payment where status = 'Processing'");
+        const auto search = [&](const std::string& filters) {
+            return rowsRead(shop, "select * from tekil.list_page('payments', " + std::to_string(shop.books.merchant)
+                                      + ", '" + filters + "', null, null, 50, 1200)");
+        };
+        for (const char* filters : {R"({"invoiceId":"x"})", R"({"customerId":"x"})", R"({"metadata":{"a":"x"}})"}) {
+            const std::int64_t few = search(filters);
+            copyPayment(shop.books.database, id, 300, shop.books.sql("select now() - interval '1 hour'"));
+            const std::int64_t more = search(filters) - few;
+            QVERIFY2(more <= 300 * 2 + 20, std::to_string(more).c_str()); // an index entry and its record
+        }
+    }
+
     void aLaterReportStartsTheWaitAndAnotherAmountEndsIt()
     {
         Treasury shop;
