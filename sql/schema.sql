@@ -3163,6 +3163,7 @@ CREATE INDEX settlement_posting_line ON settlement_posting USING btree (line_id)
 CREATE INDEX settlement_posting_payout ON settlement_posting USING btree (payout_id) WHERE payout_id IS NOT NULL;
 CREATE INDEX settlement_posting_withdrawal ON settlement_posting USING btree (withdrawal_id) WHERE withdrawal_id IS NOT NULL;
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON settlement_posting FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+CREATE TRIGGER stray_lines AFTER INSERT ON settlement_posting REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION follow_line_postings();
 
 CREATE TABLE settlement_profile (
     name text NOT NULL,
@@ -3443,6 +3444,12 @@ CREATE TABLE stored_reservation (
 ) WITH (fillfactor=48, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 CREATE INDEX balance_reservation_active ON stored_reservation USING btree (account_id) WHERE is_indexed;
 CREATE TRIGGER account_stays BEFORE UPDATE OF account_id, currency ON stored_reservation FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+
+-- The lines that name no operation and claim an amount. Some may have a name by now.
+CREATE TABLE stray_line (
+    line_id bigint NOT NULL,
+    CONSTRAINT stray_line_pkey PRIMARY KEY (line_id)
+);
 
 CREATE TABLE surveyed_unknown (
     kind text NOT NULL,

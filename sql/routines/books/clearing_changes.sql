@@ -114,6 +114,9 @@ create or replace function tekil.queue_renamed_lines() returns trigger
     set search_path = pg_catalog
 as $$
 begin
+    if new.payment_id is null then -- its claim may be noted by a transaction that still sees the name
+        insert into tekil.stray_line (line_id) values (new.line_id) on conflict do nothing;
+    end if;
     if exists (select from tekil.clearing_line c where c.line_id = new.line_id) then
         insert into tekil.clearing_change (operation_id) select x from unnest(array[old.payment_id, new.payment_id]) x where x is not null;
     end if;
@@ -178,8 +181,8 @@ $$;
 create or replace trigger queue_updated after update on tekil.clearing_line
     referencing old table as earlier new table as later for each statement execute function tekil.queue_changed_lines();
 
--- Keeps the sums of files and of payout groups. `changed` are the new rows of an insert or update, or the old rows of
--- an update or delete; the argument is their sign.
+-- Keeps the sums of files and of payout groups, and the stray lines. `changed` are the new rows of an insert or update,
+-- or the old rows of an update or delete; the argument is their sign.
 create or replace function tekil.follow_clearing_lines() returns trigger
     language plpgsql security definer
     set search_path = pg_catalog
@@ -188,16 +191,19 @@ create or replace function tekil.follow_clearing_lines() returns trigger
 as $$
 declare
     sign constant int := tg_argv[0];
+    nameless bigint[];
 begin
     if tg_op = 'DELETE' then -- a foreign key would cost a check for each line
         delete from tekil.unsettled_line u where u.line_id = any (array(select c.line_id from changed c));
+        delete from tekil.stray_line s where s.line_id = any (array(select c.line_id from changed c));
     end if;
     with lines as materialized (
         select c.*, l.operation_id, coalesce(l.fee_currency, c.currency) as fee_currency, l.value_date,
-               k.merchant_no, k.value_date as group_date, k.card_scheme
+               l.is_nameless, k.merchant_no, k.value_date as group_date, k.card_scheme
           from changed c
          cross join lateral (
-             select coalesce(x.payment_id, x.withdrawal_id) as operation_id, x.fee_currency, x.value_date, x.other_refs
+             select coalesce(x.payment_id, x.withdrawal_id) as operation_id, x.fee_currency, x.value_date, x.other_refs,
+                    tekil.is_nameless(x.kind, x.payment_id, x.withdrawal_id) as is_nameless
                from tekil.settlement_line x where x.line_id = c.line_id offset 0) l
          cross join lateral tekil.line_group(c.reference, c.payout_id, l.other_refs, l.value_date) k),
     queued as (
@@ -213,17 +219,21 @@ begin
           from lines l where l.is_summed group by 1, 2, 3, 4, 5, 6, 7, 8 order by 2, 3, 4, 5, 6, 7, 8
         on conflict on constraint clearing_group_key do update
            set net_minor = g.net_minor + excluded.net_minor, fraction = g.fraction + excluded.fraction,
-               fraction_lines = g.fraction_lines + excluded.fraction_lines)
-    insert into tekil.clearing_file as f (file_id, currency, provider_id, net_minor, has_fractions, available_on)
-    select l.file_id, m.currency, l.provider_id, sign * sum(m.amount_minor), count(l.fraction) > 0, max(l.value_date)
-      from lines l
-     cross join lateral (
-         values (l.currency, coalesce(l.claimed_minor, 0) - coalesce(l.adjusted_minor, 0) + l.added_minor),
-                (l.fee_currency, -l.fee_minor)) m (currency, amount_minor)
-     where m.amount_minor <> 0 group by l.file_id, m.currency, l.provider_id order by l.file_id, m.currency
-    on conflict (file_id, currency) do update
-       set net_minor = f.net_minor + excluded.net_minor, has_fractions = f.has_fractions or excluded.has_fractions,
-           available_on = greatest(f.available_on, excluded.available_on);
+               fraction_lines = g.fraction_lines + excluded.fraction_lines),
+    filed as (
+        insert into tekil.clearing_file as f (file_id, currency, provider_id, net_minor, has_fractions, available_on)
+        select l.file_id, m.currency, l.provider_id, sign * sum(m.amount_minor), count(l.fraction) > 0,
+               max(l.value_date)
+          from lines l
+         cross join lateral (
+             values (l.currency, coalesce(l.claimed_minor, 0) - coalesce(l.adjusted_minor, 0) + l.added_minor),
+                    (l.fee_currency, -l.fee_minor)) m (currency, amount_minor)
+         where m.amount_minor <> 0 group by l.file_id, m.currency, l.provider_id order by l.file_id, m.currency
+        on conflict (file_id, currency) do update
+           set net_minor = f.net_minor + excluded.net_minor, has_fractions = f.has_fractions or excluded.has_fractions,
+               available_on = greatest(f.available_on, excluded.available_on))
+    select array_agg(l.line_id) into nameless from lines l where l.is_nameless;
+    perform tekil.list_stray_lines(nameless) where sign = 1 and nameless is not null;
     return null;
 end
 $$;

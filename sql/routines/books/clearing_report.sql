@@ -142,20 +142,9 @@ as $$
                         over (partition by n.provider_id, n.currency) as oldest_id
           from newest n),
     nameless as (
-        select l.provider_id, c.currency, l.line_id, null::bigint as case_id, -c.amount_minor as amount_minor, false as is_booking, l.file_id,
-               l.provider_ref
-          from providers v
-         cross join lateral (
-             select * from tekil.settlement_line x
-              where x.provider_id = v.provider_id and x.payment_id is null and x.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')
-             union all
-             select * from tekil.settlement_line x
-              where x.provider_id = v.provider_id and x.payment_id is null and x.kind in ('capture_reversal', 'void', 'chargeback_reversal')
-             union all
-             select * from tekil.settlement_line x
-              where x.provider_id = v.provider_id and x.withdrawal_id is null and x.kind in ('withdrawal', 'withdrawal_return')) l
-         cross join lateral (select x.currency, sum(x.amount_minor) as amount_minor from tekil.line_claim x where x.line_id = l.line_id group by x.currency) c
-         where c.amount_minor <> 0
+        select l.provider_id, l.currency, l.line_id, null::bigint as case_id, -l.amount_minor as amount_minor,
+               false as is_booking, l.file_id, l.provider_ref
+          from tekil.stray_claim l join providers v using (provider_id)
         union all
         select b.provider_id, b.currency, coalesce(b.line_id, k.line_id), b.case_id, b.amount_minor, true, null, coalesce(l.provider_ref, b.reference)
           from tekil.case_booking b join tekil.reconciliation_case k using (case_id)

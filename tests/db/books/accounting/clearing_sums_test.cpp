@@ -87,6 +87,39 @@ private Q_SLOTS:
         QCOMPARE(shop.books.sql("select sum(amount_minor) from tekil.unsettled_sum where account_id = 0"), "104700");
     }
 
+    void anotherSystemsLinesCostReadersNothing()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.bePlatform();
+        shop.set("provider", shop.provider, R"("otherTraffic":"expected")");
+        shop.sell("unknown", 4'000, {}, "TRY", false);
+        shop.books.moveTo(shop.dayText() + " 00:00Z");
+        std::vector<BalanceRow> rows{{"charge", 4'000, 0, "ch_perhaps_ours"}};
+        for (int n = 0; n < 200; ++n)
+            rows.push_back({"charge", 100, 0, "ch_" + std::to_string(n)});
+        shop.report(rows);
+        const auto itemsAndCost = [&shop] {
+            db::Connection& owner = shop.books.owner;
+            must(owner.exec("select pg_stat_force_next_flush()"));
+            const auto rolledBack = must(db::Transaction::begin(owner));
+            const auto items = must(owner.exec("select string_agg(kind || ' ' || amount_minor, ', ' order by kind) "
+                                               "from tekil.clearing_item"));
+            const auto cost = must(owner.exec("select case when seq_tup_read + idx_tup_fetch < 100 then ', few' else "
+                                              "', all' end from pg_stat_xact_user_tables where relname = "
+                                              "'settlement_line_all'"));
+            return std::string(items.text(0, 0)) + std::string(cost.text(0, 0));
+        };
+        QCOMPARE(itemsAndCost(), "reported 24000, unmatched_line -4000, few");
+
+        shop.books.sql("delete from tekil.stray_line;" // as an earlier release left it
+                       "update tekil.backfill b set finished_at = null, position = null from tekil.schema_version v"
+                       " where v.version = b.version and v.name = 'list_stray_lines'");
+        QCOMPARE(itemsAndCost(), "reported 24000, unmatched_line -4000, all");
+        must(db::migrate(shop.books.owner, db::embeddedSchema()));
+        QCOMPARE(itemsAndCost(), "reported 24000, unmatched_line -4000, few");
+    }
+
     void anotherMerchantsSalesIntoASharedAccountCount()
     {
         Treasury tekil;
