@@ -104,6 +104,7 @@ private:
     Result<void> expireKeys();
     Result<void> takeUsualLatencies();
     Result<void> read(const std::string& when, int withdrawalStatus);
+    Result<void> readBesideNeighbour();
     Result<void> importReport();
     Result<void> awaitFees();
     Result<void> depositPayout();
@@ -146,6 +147,7 @@ Result<void> Day::play(const std::string& webhookUrl)
         [&] { return endDay(); },
         [&] { return expireKeys(); },
         [&] { return takeUsualLatencies(); },
+        [&] { return readBesideNeighbour(); },
         [&] { return read("Before", 402); },
         [&] {
             m_soldByMorning = m_shop.sold();
@@ -258,7 +260,20 @@ Result<void> Day::takeUsualLatencies()
     return {};
 }
 
-// What somebody waits for, while the neighbour's payments go on.
+// A shop reads its balances and is refused a withdrawal, without a pause, while the neighbour's payments go on.
+Result<void> Day::readBesideNeighbour()
+{
+    const Progress progress("reads beside another merchant's payments", m_shop);
+    return beside(m_shop.neighbourSales(m_rate), m_neighbour, [this]() -> Result<void> {
+        for (const auto until = Clock::now() + m_usualTime; Clock::now() < until;)
+            if (auto done = inOrder({[&] { return m_shop.readBalances(); }, [&] { return m_shop.withdraw(402); }});
+                !done)
+                return done;
+        return {};
+    });
+}
+
+// What somebody waits for.
 Result<void> Day::read(const std::string& when, int withdrawalStatus)
 {
     const std::string moment = when == "Before" ? " before the report" : " after the payout";
@@ -279,13 +294,12 @@ Result<void> Day::read(const std::string& when, int withdrawalStatus)
             return {};
         };
     };
-    const std::vector<Work> reads{
-        timed("balances", "GET /balances", [&] { return m_shop.readBalances(); }),
-        timed("withdrawal", "a withdrawal", [&] { return m_shop.withdraw(withdrawalStatus); }),
-        timed("checklist", "the checklist",
-              [&] { return query(sql::bench::day::checklist, db::Params().add(m_date)); }),
-        timed("clearing", "Clearing's first page", [&] { return query(sql::bench::day::clearingPage, {}); })};
-    return beside(m_shop.neighbourSales(m_rate), m_neighbour, [&reads] { return inOrder(reads); });
+    return inOrder(
+        {timed("balances", "GET /balances", [&] { return m_shop.readBalances(); }),
+         timed("withdrawal", "a withdrawal", [&] { return m_shop.withdraw(withdrawalStatus); }),
+         timed("checklist", "the checklist",
+               [&] { return query(sql::bench::day::checklist, db::Params().add(m_date)); }),
+         timed("clearing", "Clearing's first page", [&] { return query(sql::bench::day::clearingPage, {}); })});
 }
 
 Result<void> Day::importReport()
