@@ -21,6 +21,8 @@ begin
         lines := array(select l.line_id from tekil.settlement_line l
                         where l.file_id = file.file_id and l.line_id >> 8 >= file.cleared_line >> 8 and l.line_id > file.cleared_line
                         order by l.line_id >> 8, l.line_id limit most); -- as the index settlement_line_page has them
+        most := least(most, tekil.lines_of_few_payers(file.provider_id, lines, most / 5));
+        lines := lines[:most];
         -- The lines that it repeats matter where a payout is posted from its lines' sums.
         if file.known_count > 0 and (is_generic or exists (select from tekil.clearing_file f
                                                             where f.provider_id = file.provider_id and f.has_fractions)) then
@@ -54,6 +56,29 @@ begin
        set cleared_line = last_line, has_account_payments = file.has_account_payments is true,
            posted_lines = case when last_line is not null then least(coalesce(f.posted_lines, 0) + cardinality(lines), f.inserted_count) end
      where f.file_id = file.file_id;
+end
+$$;
+
+-- How many of these lines, from the first, have at most `payers` merchants who pay their fees. Null: all of them.
+-- Each merchant has its own transaction, and the provider's payments wait while a batch's transactions are posted.
+create or replace function tekil.lines_of_few_payers(provider bigint, line_ids bigint[], payers int) returns int
+    language plpgsql stable
+    set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
+as $$
+begin
+    if payers = 0 or not (select v.merchant_pays_fees from tekil.provider v where v.provider_id = provider)
+       or not exists (select from tekil.merchant offset payers) then
+        return null;
+    end if;
+    return (select min(i.place) - 1
+              from unnest(line_ids) with ordinality i (line_id, place)
+             cross join lateral (select x.payment_id from tekil.settlement_line x
+                                  where x.line_id = i.line_id offset 0) l
+             cross join lateral (select x.merchant_id from tekil.payment x
+                                  where x.operation_id = l.payment_id offset 0) p
+             group by p.merchant_id order by 1 offset payers limit 1);
 end
 $$;
 

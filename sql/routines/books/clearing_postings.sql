@@ -14,9 +14,7 @@ begin
     if coalesce(cardinality(legs), 0) = 0 then
         return;
     end if;
-    select jsonb_object_agg(concat(a.purpose, a.currency, a.merchant_id), tekil.owner_account(a.purpose, a.currency, provider, a.merchant_id))
-      into accounts
-      from (select distinct unnest(array[l.debit, l.credit]) as purpose, l.currency, l.merchant_id from unnest(legs) l order by 2, 1, 3) a;
+    accounts := tekil.leg_accounts(provider, legs);
     for one_day in
         with noted as (
             insert into tekil.settlement_posting
@@ -69,6 +67,30 @@ as $$
                           from unnest(posted) p) x
                  cross join lateral (select (x.leg).*) l group by 1, 2, 3, 4, 5, 6, 7) d
          where d.amount_minor <> 0 order by d.source_date, d.line_id, d.part)
+$$;
+
+-- The accounts of these legs, by purpose, currency and merchant. Only a collection account depends on the merchant.
+create or replace function tekil.leg_accounts(provider bigint, legs tekil.settlement_leg[]) returns jsonb
+    language plpgsql
+    set search_path = pg_catalog
+    set jit = off
+as $$
+begin
+    return (
+        with side as (
+            select distinct unnest(array[l.debit, l.credit]) as purpose, l.currency, l.merchant_id from unnest(legs) l),
+        owner as (
+            select s.purpose, s.currency, case s.purpose when 'collection' then s.merchant_id end as merchant_id,
+                   array_agg(concat(s.purpose, s.currency, s.merchant_id)) as keys
+              from side s group by 1, 2, 3 order by 2, 1, 3),
+        found as materialized (
+            select o.keys,
+                   coalesce((select a.account_id from tekil.account a
+                              where a.collection_of = o.merchant_id and a.currency = o.currency and a.status = 'open'),
+                            tekil.owner_account(o.purpose, o.currency, provider, o.merchant_id)) as account_id
+              from owner o)
+        select jsonb_object_agg(k.key, f.account_id) from found f, unnest(f.keys) k (key));
+end
 $$;
 
 -- The account of a purpose, opened when first needed. Suspense replaces a closed collection account.

@@ -135,7 +135,8 @@ begin
                      where w.account_id = d.account_id and w.created_at > now() - interval '30 days' and w.status <> 'Failed'
                        and exists (select from unnest(transactions) t where t.kind = 'payout'))), movements)
        from (select e.account_id, -sum(e.amount_minor)::bigint as amount_minor from unnest(effects) e
-              group by 1 having sum(e.amount_minor) < 0 order by 1) d;
+              group by 1 having sum(e.amount_minor) < 0 order by 1) d
+      where d.amount_minor > (select b.available_minor from tekil.account_balance b where b.account_id = d.account_id);
     perform tekil.fold_account(a.account_id) from tekil.account a where a.account_id = any (accounts) and a.posting_mode = 'append_only';
     perform tekil.post(transactions, effects, moment);
     moment := (select t.posted_at from tekil.ledger_transaction t where t.transaction_id = (transactions[1]).transaction_id);

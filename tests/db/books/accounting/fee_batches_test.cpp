@@ -1,4 +1,5 @@
 // The fees of several payments are one ledger transaction, and each payment still has its own fee everywhere.
+#include "sql_queries.h"
 #include "tests/db/books/accounting/card_shop.h"
 #include "tests/support/test_main.h"
 
@@ -51,6 +52,26 @@ private Q_SLOTS:
         QCOMPARE(feeOf(shop, e), "-3.00 300/-300");
         QCOMPARE(feeOf(shop, f), "6.00 -600/600");
         QCOMPARE(other.balance() + shop.books.failedChecks(), "693.00 0.00 693.00");
+    }
+
+    void oneStepPostsForFewMerchants()
+    {
+        Treasury tekil;
+        CardShop first(tekil), second(tekil, "stripe", first.provider), third(tekil, "stripe", first.provider);
+        first.bePlatform();
+        std::string rows = CardShop::kReportHeader;
+        std::int64_t fee = 0;
+        for (CardShop* shop : {&first, &second, &first, &third, &second}) {
+            const std::string invoice = std::to_string(fee += 100);
+            shop->sell(invoice, 10'000);
+            rows += first.rowText({"charge", 10'000, fee, "pi_" + invoice});
+        }
+        first.import(rows);
+        constexpr std::int64_t kLines = 10; // of at most two merchants
+        must(first.books.engine.run(sql::settlement::clear, db::Params().add(first.books.instance).add(kLines)));
+        QCOMPARE(postedFees(first), "200 400");
+        first.books.apply();
+        QCOMPARE(postedFees(first) + first.books.failedChecks(), "200 400 400 500");
     }
 
     void theDetailedJournalListsEachFeeAlsoAfterAVoid()
