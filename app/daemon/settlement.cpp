@@ -236,7 +236,7 @@ int import(db::Connection& connection, int fd, const Profile* profile, const Set
         tellConsequences(applied, applies ? "" : options.preview ? "would be: " : "approval required: ");
         if (const auto files = applies ? postingProgress(connection) : std::vector<std::string>())
             for (const std::string& file : *files)
-                std::printf("%s; an engine with the role reconcile posts the rest, and logs its progress\n",
+                std::printf("%s; an engine with the role reconcile does the rest, and logs its progress\n",
                             file.c_str());
     }
     if (report->state == ImportState::Quarantined)

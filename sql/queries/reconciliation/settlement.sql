@@ -290,12 +290,14 @@ select exists (select from tekil.settlement_consequence c
                 where c.state = 'pending' and c.next_at <= clock_timestamp() and ($1::bigint is null or c.file_id = $1))
 
 -- name: posting_progress
--- How far each large file is posted, and how many payouts a pass has left, as sentences.
+-- How far each large file is posted, and how many payouts are left of a pass or a backlog, as sentences.
 (select format('%s: %s of %s lines are posted', f.name, f.posted_lines, f.inserted_count)
    from tekil.settlement_file f where f.cleared_line is not null and f.posted_lines is not null and f.state = 'imported'
   order by f.file_id)
 union all
 select format('payout matching: %s payouts are left', count(*)) from tekil.payout_candidate having count(*) > 0
+union all
+select format('payout posting: %s payouts are left', count(*)) from tekil.clearing_payout c where c.is_due having count(*) > 100
 
 -- name: confirm_lines
 -- Makes these lines ($2) of a file ($1) evidence. See tekil.confirm_lines.

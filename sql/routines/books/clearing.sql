@@ -19,6 +19,9 @@ begin
     if exists (select from tekil.clearing_change offset most / 32) and tekil.refresh_clearing_items(most) then
         return true;
     end if;
+    if tekil.settle_due_lines(most) then -- it waits only for their own provider's postings
+        return true;
+    end if;
     -- A shared provider's lines have an owner only once they are judged.
     select * into file from tekil.settlement_file f
      where f.cleared_line is not null and f.state = 'imported' and f.consequences <> 'held' and f.provider_id <> all (delayed)
@@ -34,7 +37,7 @@ begin
          order by p.pays_on, p.payout_id limit 1 for no key update of c skip locked;
     end if;
     if not found then
-        if tekil.release_reserves(most, posted_by) or tekil.settle_due_lines(most) then
+        if tekil.release_reserves(most, posted_by) then
             return true;
         end if;
         perform tekil.review_debt(d.account_id, null)

@@ -1,4 +1,5 @@
 // Card money can be withdrawn once the provider has made it available.
+#include "sql_queries.h"
 #include "tests/db/books/accounting/shop_events.h"
 #include "tests/support/test_main.h"
 
@@ -35,6 +36,25 @@ private Q_SLOTS:
         QCOMPARE(shop.balance(), "100.00 0.00 100.00");
         QCOMPARE(shop.books.act("void_settlement", release), "executed");
         QCOMPARE(shop.balance() + shop.books.failedChecks(), "100.00 0.00 0.00");
+    }
+
+    void settledMoneyDoesNotWaitForAnotherProvidersPostings()
+    {
+        Treasury tekil;
+        CardShop shop(tekil), other(tekil);
+        shop.bePlatform();
+        shop.sell("a", 10'000);
+        shop.report({{"charge", 10'000, 300, "pi_a", 1}});
+        std::string fees = CardShop::kReportHeader;
+        for (int line = 0; line < 10; ++line)
+            fees += other.rowText({"fee", -100});
+        other.import(fees);
+        shop.books.sql("update tekil.unsettled_line set available_on = available_on - 1");
+        for (int step = 0; step < 2; ++step) // of one line each
+            must(shop.books.engine.run(sql::settlement::clear,
+                                       db::Params().add(shop.books.instance).add(std::int64_t{1})));
+        QCOMPARE(shop.balance(), "97.00 0.00 97.00");
+        QCOMPARE(shop.books.sql("select count(*) from tekil.settlement_file where cleared_line is not null"), "1");
     }
 
     void aTransferCarriesItsWaitAlong()
