@@ -3,10 +3,9 @@
 -- name: set_midnight
 -- Moves the ledger's midnight to this instant, in seconds since 1970, and returns the day that ends then. No named time
 -- zone has its midnight in every second, so it writes an offset, which tekil.set_ledger_zone would refuse.
+-- The offset is always east of UTC, so that the day has the same date as the report's payout, whose times are in UTC.
 with zone as (
-    select 'UTC' || case when o.seconds < 0 then '-' else '+' end
-               || to_char(make_interval(secs => abs(o.seconds)), 'HH24:MI:SS') as name
-      from (select ($1::bigint + 43200) % 86400 - 43200 as seconds) o)
+    select 'UTC-' || to_char(make_interval(secs => (86400 - $1::bigint % 86400) % 86400), 'HH24:MI:SS') as name)
 update tekil.ledger_calendar c set time_zone = z.name from zone z
 returning ((to_timestamp($1::bigint) at time zone z.name)::date - 1)::text
 
