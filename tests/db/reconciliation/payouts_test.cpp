@@ -20,6 +20,8 @@ private Q_SLOTS:
     void cleanup() { QCOMPARE(m_books->complaints(), std::string()); }
 
     void aPayoutIsFoundByItsNameInEitherOrder();
+    void aStatementIsMatchedAtOnceOnEveryDayThatFits_data();
+    void aStatementIsMatchedAtOnceOnEveryDayThatFits();
     void whatCameLessOrMoreIsACase();
     void severalPayoutsInOneDepositAndOneInSeveral();
     void whatStatementsDoNotTellHasNotArrivedUntilItDoes();
@@ -83,6 +85,30 @@ void PayoutsTest::aPayoutIsFoundByItsNameInEitherOrder()
     m_books->import(payoutFile({{"TX000118", 4'000}}));
     QCOMPARE(m_books->apply(), std::string("1 payout_arrived"));
     QCOMPARE(m_books->cases(), std::string());
+}
+
+// The payout's day is 6 March.
+void PayoutsTest::aStatementIsMatchedAtOnceOnEveryDayThatFits_data()
+{
+    QTest::addColumn<QString>("day");
+    QTest::addColumn<bool>("fits");
+    QTest::newRow("four days before") << "02.03.2026" << false;
+    QTest::newRow("three days before") << "03.03.2026" << true;
+    QTest::newRow("the same day") << "06.03.2026" << true;
+    QTest::newRow("90 days after") << "04.06.2026" << true;
+    QTest::newRow("91 days after") << "05.06.2026" << false;
+}
+
+void PayoutsTest::aStatementIsMatchedAtOnceOnEveryDayThatFits()
+{
+    QFETCH(QString, day);
+    QFETCH(bool, fits);
+    m_books->import(payoutFile({{"TX000117", 3'000}}));
+    QCOMPARE(m_books->apply(), std::string());
+    m_books->import(statementOf({{day.toStdString(), "TX000117", 3'000}}));
+    QCOMPARE(m_books->apply(), std::string(fits ? "1 payout_arrived" : ""));
+    m_books->letTimePass();
+    QCOMPARE(m_books->apply(), std::string());
 }
 
 void PayoutsTest::whatCameLessOrMoreIsACase()

@@ -150,8 +150,8 @@ begin
 end
 $$;
 
--- Lets payouts be looked for at once that a bank's statement may tell of, since it has just come or been released: those of
--- its days and of the three months before.
+-- Makes the payouts due at once that a new or released bank statement may contain: those from 90 days before its entries
+-- to three days after them, as in tekil.fit_by_name. A payout whose day is still to come becomes due on that day.
 create or replace function tekil.look_for_payouts(file_id bigint) returns void
     language sql
     set search_path = pg_catalog
@@ -160,7 +160,8 @@ as $$
       from (select o.payout_id
               from (select min(d.came_on) as first_on, max(d.came_on) as last_on
                       from tekil.deposit d where d.file_id = look_for_payouts.file_id) t
-              join tekil.payout o on o.pays_on between t.first_on - 90 and t.last_on
+              join tekil.payout o
+                on o.pays_on between t.first_on - 90 and greatest(t.last_on, least(t.last_on + 3, current_date))
              where o.next_at is not null -- even if already due: see README.md
                 -- The statement may have the commission that explains the excess.
                 or o.payout_id in (select c.subject from tekil.reconciliation_case c where c.kind = 'payout_over' and c.state = 'open')
