@@ -17,6 +17,8 @@ void DayStorage::addFigures(Report& report) const
         byClose += kept[part];
     }
     report.figure("eveningBytes", "stored for each payment by the evening", byEvening / payments, "B");
+    if (laterPayments > payments) // the estimate for them would outweigh the result
+        return;
     report.figure("closedBytes", "stored for each payment of the closed day", byClose / payments, "B");
     for (const auto& [part, bytes] : kept)
         report.figure(part + "Bytes", "  " + part, bytes / payments, "B");

@@ -168,8 +168,7 @@ void BenchTest::aWholeDayIsClosed_data()
 {
     QTest::addColumn<QString>("options");
     QTest::newRow("Stripe") << "--provider stripe";
-    if (isExhaustive())
-        QTest::newRow("iyzico, with wallets") << "--provider iyzico --merchants 3 --wallets 30 --alone";
+    QTest::newRow("iyzico, with wallets") << "--provider iyzico --merchants 3 --wallets 30 --alone";
 }
 
 void BenchTest::aWholeDayIsClosed()
@@ -184,8 +183,11 @@ void BenchTest::aWholeDayIsClosed()
     // 20 stay Unknown and 9 are declined. Six are refunded, unless one of them tops up a wallet.
     const bool hasWallets = options.contains(QLatin1String("--wallets"));
     QCOMPARE(figure(trimmed(ended.output), "lines"), std::string(hasWallets ? "176" : "177"));
-    for (const char* name : {"cpuRatio", "balancesAfter", "enginePeak", "eveningBytes", "ledgerBytes"})
+    for (const char* name : {"cpuRatio", "balancesAfter", "enginePeak", "eveningBytes"})
         QVERIFY2(std::stod("0" + figure(trimmed(ended.output), name)) > 0, name);
+    // Otherwise the closed day's size depends on how many of the next day's payments have arrived.
+    if (options.contains(QLatin1String("--alone")))
+        QVERIFY(std::stod("0" + figure(trimmed(ended.output), "ledgerBytes")) > 0);
     QVERIFY(fs::is_empty(place.root));
 }
 
