@@ -280,7 +280,9 @@ void Marketplace::closeMonth()
             .append("}'::timestamptz[])); alter table ")
             .append(table)
             .append(" enable trigger append_only;");
-    lab.owner(moves + "delete from tekil.account_checkpoint");
+    lab.owner(moves + "delete from tekil.account_checkpoint; select tekil.recount_clearing_quarters()");
+    const std::string wrong = lab.owner("select string_agg(subject, ', ') from tekil.wrong_clearing_quarters()");
+    require(wrong.empty(), "the clearing sums do not follow the moved postings: " + wrong);
     for (const char* day :
          {"select current_date - 34", "select current_date - 2"}) { // the second closes the days between
         const QJsonObject asked = request("ops1", "close_day", lab.sql(day), "null", "reviewed");
