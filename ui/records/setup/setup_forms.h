@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/records/setup/setup_nouns.h"
+#include "ui/toolkit/db/session.h"
 #include "ui/toolkit/exports/table_export.h"
 #include "ui/toolkit/widgets/panels/message_band.h"
 

@@ -2,6 +2,7 @@
 
 #include "ui/records/cases/case_words.h"
 #include "ui/records/operation/operation.h"
+#include "ui/toolkit/widgets/inputs/controls.h"
 #include "ui/toolkit/widgets/text/format.h"
 #include "ui/toolkit/widgets/theme/icons.h"
 

@@ -5,6 +5,7 @@
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "ui/records/payments/payment_filter.h"
+#include "ui/toolkit/db/list_query.h"
 
 #include <QDateTime>
 #include <QFile>

@@ -7,6 +7,7 @@
 #include "ui/records/files/file_words.h"
 #include "ui/toolkit/db/problem.h"
 #include "ui/toolkit/exports/table_export.h"
+#include "ui/toolkit/texts/act_words.h"
 #include "ui/toolkit/widgets/text/format.h"
 #include "ui/toolkit/widgets/text/role_words.h"
 

@@ -2,6 +2,7 @@
 
 #include "sql_console.h"
 #include "ui/records/actions/action_words.h"
+#include "ui/records/actions/request_store.h"
 #include "ui/records/assignments/work_page.h"
 #include "ui/toolkit/widgets/text/figures.h"
 #include "ui/toolkit/widgets/text/format.h"

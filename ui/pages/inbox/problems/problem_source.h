@@ -3,6 +3,7 @@
 
 #include "ui/pages/inbox/problems/case_list.h"
 #include "ui/pages/inbox/problems/problem.h"
+#include "ui/toolkit/db/list_source.h"
 
 namespace tekil::ui::inbox {
 

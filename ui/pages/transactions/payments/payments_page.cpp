@@ -5,6 +5,7 @@
 #include "ui/records/history/key_history_dialog.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_inspector.h"
+#include "ui/toolkit/db/problem.h"
 #include "ui/toolkit/widgets/text/refusal_text.h"
 
 #include <QRegularExpression>
