@@ -51,17 +51,6 @@ select k.kind, u.follow_up_id::text, null::uuid, u.payment_id, 'open', u.opened_
  cross join lateral (select * from tekil.open_follow_up x where x.kind = k.kind offset 0) u
  cross join lateral (select * from tekil.payment x where x.operation_id = u.payment_id offset 0) p;
 
--- The payouts of which nothing has arrived, each with its last day, and the time from which an open case stands for it.
-create or replace view tekil.missing_payout as
-select o.payout_id, o.provider_id, coalesce(o.names[1], o.merchant_no) as reference, o.amount_minor, o.currency, o.pays_on,
-       console.due_day(console.banking_day(o.pays_on), 3) as due_on,
-       (select min(c.opened_at) from tekil.reconciliation_case c
-         where c.kind = 'payout_not_arrived' and c.subject = o.payout_id and c.state = 'open') as case_opened_at
-  from tekil.awaited_payout o
- where not o.is_rest
-   and (select x.written_off_minor = 0 from tekil.payout x where x.payout_id = o.payout_id)
-   and (select f.consequences <> 'held' from tekil.settlement_file f where f.file_id = o.file_id);
-
 -- The quarantined settlement files that no import of the same content or name has replaced.
 create or replace view tekil.quarantined_file as
 select f.file_id, f.provider_id, f.name, f.imported_at

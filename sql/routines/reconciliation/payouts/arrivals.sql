@@ -331,15 +331,8 @@ begin
         paid as materialized (
             select p.provider_id, p.currency, min(p.pays_on) as since from tekil.payout p where p.payout_id = any (late) group by 1, 2),
         known as materialized (
-            select distinct y.provider_id, y.currency, d.account
-              from paid y
-             cross join lateral (select o.payout_id from tekil.payout o
-                                  where o.provider_id = y.provider_id and o.currency = y.currency and o.pays_on > y.since - 180
-                                    and exists (select from tekil.payout_arrival x where x.payout_id = o.payout_id)
-                                  order by o.pays_on desc, o.payout_id desc limit 20) o
-              join tekil.payout_arrival a on a.payout_id = o.payout_id
-              join tekil.deposit_arrival e on e.arrival_id = a.arrival_id
-              join tekil.deposit d on d.line_id = e.line_id),
+            select y.provider_id, y.currency, a.account
+              from paid y, tekil.payout_accounts(y.provider_id, y.currency, y.since) a (account)),
         accounts as (
             select k.provider_id, k.currency, k.account from known k
             union all
@@ -356,6 +349,22 @@ begin
          group by p.payout_id having bool_and(c.account is not null)
          order by p.payout_id);
 end
+$$;
+
+-- The bank accounts that received a provider's latest twenty payouts, from half a year before `since` on.
+create or replace function tekil.payout_accounts(provider bigint, of_currency text, since date) returns setof text
+    language sql stable rows 1
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    select distinct d.account
+      from (select o.payout_id from tekil.payout o
+             where o.provider_id = provider and o.currency = of_currency and o.pays_on > since - 180
+               and exists (select from tekil.payout_arrival x where x.payout_id = o.payout_id)
+             order by o.pays_on desc, o.payout_id desc limit 20) o
+      join tekil.payout_arrival a on a.payout_id = o.payout_id
+      join tekil.deposit_arrival e on e.arrival_id = a.arrival_id
+      join tekil.deposit d on d.line_id = e.line_id
 $$;
 
 -- The days of each bank account that statements tell of without a gap, from a day on. Two statements have none between them where the
@@ -415,3 +424,14 @@ create or replace view tekil.awaited_payout as
       from tekil.payout p join tekil.payout_standing s on s.payout_id = p.payout_id
      where p.next_at is not null and (s.awaited_minor > 0 or s.awaits_debit);
 grant select on tekil.awaited_payout to tekil_engine;
+
+-- The payouts of which nothing has arrived, each with its last day, and the time from which an open case stands for it.
+create or replace view tekil.missing_payout as
+select o.payout_id, o.provider_id, coalesce(o.names[1], o.merchant_no) as reference, o.amount_minor, o.currency, o.pays_on,
+       console.due_day(console.banking_day(o.pays_on), 3) as due_on,
+       (select min(c.opened_at) from tekil.reconciliation_case c
+         where c.kind = 'payout_not_arrived' and c.subject = o.payout_id and c.state = 'open') as case_opened_at
+  from tekil.awaited_payout o
+ where not o.is_rest
+   and (select x.written_off_minor = 0 from tekil.payout x where x.payout_id = o.payout_id)
+   and (select f.consequences <> 'held' from tekil.settlement_file f where f.file_id = o.file_id);
