@@ -71,8 +71,8 @@ def first_line(_path: str, text: str):
 
 def second_writer(path: str, text: str):
     """Only tekil.post moves money. Maintenance keeps the same money in other rows."""
-    writers = ("post", "post_if_covered", "write_postings", "decide_debits", "move_accounts", "move_plain_accounts",
-               "draw_from_shards", "write_legs", "move_shards",
+    writers = ("post", "post_backdated", "post_if_covered", "write_postings", "decide_debits", "move_accounts",
+               "move_plain_accounts", "draw_from_shards", "write_legs", "move_shards",
                "set_posting_mode", "gather_account", "fold_account", "expand_payments")
     text = re.sub(r"create or replace function tekil\.(%s)\(.*?\$\$;(\ngrant [^;]*;)?" % "|".join(writers),
                   lambda m: re.sub(r"[^\n]", " ", m[0]), text, flags=re.S)

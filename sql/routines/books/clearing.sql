@@ -44,7 +44,7 @@ begin
            from (select * from tekil.debt x where x.case_due_at <= now() limit 1 for update skip locked) d;
         return found or tekil.refresh_clearing_items(most);
     end if;
-    -- One engine posts for a provider at a time, and not during a step of the ledger check: see tekil.post_dated.
+    -- One engine posts for a provider at a time, and not during a step of the ledger check: see tekil.note_backdated.
     provider := coalesce(file.provider_id, (select p.provider_id from tekil.payout p where p.payout_id = due.payout_id));
     if not pg_try_advisory_xact_lock('tekil.settlement_posting'::regclass::oid::int, provider::int)
        or not exists (select from tekil.books_turn for share skip locked) then

@@ -44,7 +44,8 @@ begin
              cross join lateral (select * from tekil.settlement_posting x where x.transaction_id = t.id offset 0) n
               left join lateral (select * from tekil.batched_fee x where x.transaction_id = t.id offset 0) s on true);
         perform tekil.lock_accounts(array(select a.value::bigint from jsonb_each_text(accounts) a));
-        perform tekil.post_dated(one_day.transactions, one_day.effects, tekil.time_in_day(one_day.source_date), movements);
+        perform tekil.post_dated(one_day.transactions, one_day.effects, one_day.source_date, movements,
+                                 payment => null, is_urgent => false);
     end loop;
     perform tekil.count_reserve(provider, l.currency, l.merchant_id, sum(l.amount_minor)::bigint, min(l.source_date))
        from unnest(legs) l where l.debit = 'reserve' group by l.currency, l.merchant_id;

@@ -173,7 +173,9 @@ select e.transaction_id, e.line, e.account_id, e.amount_minor, e.currency, e.pos
 -- The documents behind each ledger transaction. `reference` is a withdrawal's, a transfer's, a journal entry's voucher or a voided file.
 create or replace view tekil.posting_source as
 select t.transaction_id,
-       coalesce(s.source_date, (select d.source_date from tekil.dispute_posting d where t.kind <> 'charge' and d.transaction_id = t.transaction_id))
+       coalesce(s.source_date, (select d.source_date from tekil.dispute_posting d where t.kind <> 'charge' and d.transaction_id = t.transaction_id),
+                (select b.source_date from tekil.case_booking b
+                  where t.kind <> 'charge' and b.transaction_id = t.transaction_id))
            as source_date, p.invoice_id, s.reference as payout,
        (select m.name from tekil.merchant m where m.merchant_id = coalesce(s.merchant_id, p.merchant_id, w.merchant_id, r.merchant_id)) as merchant,
        (select v.name from tekil.provider v where v.provider_id = coalesce(s.provider_id, p.provider_id, w.provider_id)) as provider,

@@ -83,7 +83,7 @@ begin
         return row ('stale', coalesce(look.code, 'stale'), look.facts)::tekil.action_run;
     end if;
     perform tekil.post_dated(array[row (held.request_id, 'journal', null, held.object_id, posted_by)::tekil.transaction_row], effects,
-                             tekil.time_in_day(day), '{}');
+                             day, '{}', payment => null, is_urgent => false);
     perform tekil.note_journal_entry(held, day, (look.effect #>> '{journal,itemMinor}')::bigint);
     return row ('executed', null, '{}')::tekil.action_run;
 end

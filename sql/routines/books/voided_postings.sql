@@ -40,7 +40,7 @@ begin
                                                          else tekil.system_account('suspense', a.currency, null) end,
                              amount_minor => e.amount_minor, currency => e.currency)
                     from unnest(one.effects) e join tekil.account a using (account_id)),
-            tekil.time_in_day(one.day), one.movements);
+            one.day, one.movements, payment => null, is_urgent => false);
     end loop;
     insert into tekil.clearing_change select unnest(withdrawals);
     perform tekil.post_bank_entries(withdrawals, posted_by); -- another statement may list them too

@@ -95,7 +95,7 @@ create or replace function tekil.own_entries()
 as $$
 declare
     began constant timestamptz := transaction_timestamp();
-    dated constant timestamptz[] := string_to_array(rtrim(current_setting('tekil.posted_times', true)), ' ');
+    dated constant timestamptz[] := tekil.backdated_times();
 begin
     return query
     select coalesce(t.operation_id, (select w.withdrawal_id from tekil.withdrawal_posting w

@@ -111,3 +111,12 @@ begin
               from tekil.sum_account(account, total.until, instant) s);
 end
 $$;
+
+-- An account's debits and credits before an instant: its latest total, and the entries after that.
+create or replace function tekil.total_at(account bigint, instant timestamptz)
+    returns table (debit_minor numeric, credit_minor numeric)
+    language sql stable rows 1
+as $$
+    select t.debit_minor + s.debit_minor, t.credit_minor + s.credit_minor
+      from tekil.total_before(account, instant) t, tekil.sum_account(account, t.until, instant) s
+$$;

@@ -16,16 +16,52 @@ as $$
     select least(day::timestamp at time zone zone, (day - interval '1 hour') at time zone zone + interval '1 hour')
 $$;
 
--- The time of a posting for this day: in the day's last minute, after its payments, or now if it has not ended. The first open day
--- replaces a closed one. Batches get different instants, because the close and the ledger check divide their work by time.
+-- The end of a ledger day. A closed day keeps its own, whatever the time zone is now.
+create or replace function tekil.ledger_day_end(of_day date) returns timestamptz
+    language sql stable strict
+    set search_path = pg_catalog
+as $$
+    select coalesce((select d.ends_at from tekil.closed_day d where d.day = of_day),
+                    (select d.starts_at from tekil.closed_day d where d.day = of_day + 1),
+                    greatest(tekil.day_start(of_day + 1, c.time_zone),
+                             (select d.ends_at from tekil.closed_day d where d.day < of_day
+                               order by d.day desc limit 1)))
+      from tekil.ledger_calendar c where c.only_row
+$$;
+
+-- The instant that puts a posting on this day: in the day's last minute, after its payments, or now if the day is null
+-- or has not ended. The first open day replaces a closed one. Batches get different instants, because the close and
+-- the ledger check divide their work by time.
 create or replace function tekil.time_in_day(of_day date) returns timestamptz
     language sql
     set search_path = pg_catalog
 as $$
     select least(clock_timestamp(),
-                 tekil.day_start(greatest(of_day, (c.posts_from at time zone c.time_zone)::date) + 1, c.time_zone) - interval '1 minute'
-                     + interval '1 second' * (extract(epoch from clock_timestamp()) % 3600 / 61))
+                 tekil.day_start(greatest(coalesce(of_day, 'infinity'),
+                                          (c.posts_from at time zone c.time_zone)::date) + 1, c.time_zone)
+                     - interval '1 minute' + interval '1 second' * (extract(epoch from clock_timestamp()) % 3600 / 61))
       from tekil.ledger_calendar c where c.only_row
+$$;
+
+-- The ledger day of a line. A file that gives only a date stores midnight in its own zone, and that date holds in every zone.
+create or replace function tekil.line_day(event_at timestamptz, other_day date, file_zone text, ledger_zone text) returns date
+    language sql stable parallel safe
+    return case when event_at is null then coalesce(other_day, (now() at time zone ledger_zone)::date)
+                when (event_at at time zone 'UTC')::time = '00:00' then (event_at at time zone 'UTC')::date
+                when (event_at at time zone coalesce(file_zone, 'Europe/Istanbul'))::time = '00:00'
+                    then (event_at at time zone coalesce(file_zone, 'Europe/Istanbul'))::date
+                else (event_at at time zone ledger_zone)::date end;
+
+-- The same of a stored line, or null if there is none.
+create or replace function tekil.day_of_line(line bigint) returns date
+    language plpgsql stable strict
+    set search_path = pg_catalog
+as $$
+begin
+    return (select tekil.line_day(l.event_at, coalesce(l.booking_date, l.value_date), v.settlement_zone, c.time_zone)
+              from tekil.settlement_line_all l join tekil.provider v using (provider_id), tekil.ledger_calendar c
+             where l.line_id = line and c.only_row);
+end
 $$;
 
 -- Sets the time zone of the open days. False if it is no IANA name; PostgreSQL would read an abbreviation as a fixed offset.

@@ -1,49 +1,45 @@
 -- A posting that cannot be declined, such as a chargeback, may exceed its account. The account then owes the rest, and
 -- pays from its next credits.
 
--- Posts a transfer that cannot be declined, because the provider has moved the money already. What the source account lacks is
--- credited to it first, from the receivable account, and becomes its debt.
+-- Posts a transfer that cannot be declined, because the provider has moved the money already. What the source account
+-- lacks is credited to it first, from the receivable account, and becomes its debt. It falls on `day`, or else today.
 -- `cause` is the refund, withdrawal or payment that it concerns. A refund's debt also counts as its payment's.
-create or replace function tekil.post_or_owe(transaction_id uuid, kind text, source bigint, target bigint, amount_minor bigint,
-    posted_by text, payment uuid, cause uuid) returns void
+create or replace function tekil.post_or_owe(transaction_id uuid, kind text, source bigint, target bigint,
+    amount_minor bigint, posted_by text, payment uuid, cause uuid, day date) returns void
     language plpgsql
     set search_path = pg_catalog
 as $$
-declare
-    movements constant tekil.debt_movement[] := array[
-        tekil.debt_movement_of(target, cause, amount_minor),
-        tekil.debt_movement_of(source, cause, -amount_minor),
-        tekil.debt_movement_of(source, nullif(payment, cause), -amount_minor)];
 begin
-    -- Credits to shards and append-only accounts take only FOR KEY SHARE, and must not miss a new debt.
-    perform from tekil.account a where a.account_id = source and a.posting_mode <> 'plain' for update;
-    perform from tekil.account a where a.account_id in (source, target) order by a.account_id for no key update;
-    perform tekil.reverse_write_offs(movements, posted_by);
-    perform tekil.note_debt_causes(tekil.advance(source, amount_minor, clock_timestamp(), posted_by, payment, false), movements);
-    if tekil.post_transfer(transaction_id, kind, source, target, amount_minor, posted_by, payment) <> 'done' then
-        raise exception 'account % changed meanwhile', source using errcode = '40001';
-    end if;
+    perform tekil.lock_balances(array[source, target]);
+    perform tekil.post_dated(
+        array[tekil.transaction_row(transaction_id => transaction_id, kind => kind, payment_id => payment,
+                                    posted_by => posted_by)],
+        tekil.entry_pair(transaction_id, source, target, amount_minor,
+                         (select a.currency from tekil.account a where a.account_id = source)),
+        day,
+        array[tekil.debt_movement_of(target, cause, amount_minor),
+              tekil.debt_movement_of(source, cause, -amount_minor),
+              tekil.debt_movement_of(source, nullif(payment, cause), -amount_minor)],
+        payment, is_urgent => true);
 end
 $$;
 
--- Credits a locked account what it lacks of an amount, from the receivable account, and makes that its debt. With is_netted, the next
--- sales are expected to repay a new debt, so it gets its case only after 14 days.
-create or replace function tekil.advance(account bigint, amount_minor bigint, moment timestamptz, posted_by text, payment uuid, is_netted boolean)
-    returns uuid
+-- Credits a locked account what it lacks of an amount, from the receivable account, and makes that its debt. With
+-- is_netted, the next sales are expected to repay a new debt, so it gets its case only after 14 days.
+create or replace function tekil.advance(account bigint, amount_minor bigint, moment timestamptz, posted_by text,
+    payment uuid, is_netted boolean) returns uuid
     language plpgsql
     set search_path = pg_catalog
 as $$
 declare
-    id constant uuid := gen_random_uuid();
-    debited constant tekil.account := (select a from tekil.account a where a.account_id = account);
-    shortfall constant bigint := amount_minor - (select b.available_minor from tekil.account_balance b where b.account_id = account);
+    shortfall constant bigint := amount_minor - (select b.available_minor from tekil.account_balance b
+                                                  where b.account_id = account);
+    id uuid;
 begin
-    if shortfall <= 0 or debited.may_overdraw then
+    if shortfall <= 0 or (select a.may_overdraw from tekil.account a where a.account_id = account) then
         return null;
     end if;
-    perform tekil.post(array[row (id, 'debt', payment, null, posted_by)::tekil.transaction_row],
-        array[row (id, 'entry', 1, tekil.system_account('receivable', debited.currency, null), -shortfall, debited.currency, null),
-              row (id, 'entry', 2, account, shortfall, debited.currency, null)]::tekil.effect_row[], moment);
+    id := tekil.post_debt(account, shortfall, moment, posted_by, payment);
     perform tekil.change_debt(account, case when is_netted then 'netted' else 'incurred' end, shortfall, id, payment);
     return id;
 end

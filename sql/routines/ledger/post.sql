@@ -39,6 +39,25 @@ end
 $$;
 grant execute on function tekil.post to tekil_engine;
 
+-- Posts a batch at a moment that may be past, and returns the time that it got. It collects no debt, because the
+-- caller decides on which day that happens. See dated_postings.sql.
+create or replace function tekil.post_backdated(transactions tekil.transaction_row[], effects tekil.effect_row[],
+    moment timestamptz) returns timestamptz
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+begin
+    moment := tekil.write_postings(transactions, effects, moment, may_lack_entries => false);
+    if not tekil.move_plain_accounts(effects, collects => false) then
+        perform tekil.move_accounts(effects, tekil.lock_for_posting(effects), moment, collects => false);
+    end if;
+    if moment < transaction_timestamp() then
+        perform tekil.note_backdated(effects, moment);
+    end if;
+    return moment;
+end
+$$;
+
 -- Posts the transactions whose debits their accounts cover, in the order given, and returns the others' verdicts.
 create or replace function tekil.post_if_covered(transactions tekil.transaction_row[], effects tekil.effect_row[],
     moment timestamptz, collects boolean) returns jsonb
@@ -86,6 +105,7 @@ grant execute on function tekil.post_if_covered to tekil_engine;
 
 -- Writes a posting's transactions, entries and reservations, and returns their time. If the day of `moment` is being
 -- closed, or the clock was set back, that time is the start of the open day, so that a close fails no posting.
+-- A transaction whose time is not the true one keeps that in recorded_at.
 -- A reservation without a status is a compact payment's, and has no row.
 -- No condition here matches a partial index, which a cached plan would scan for every row.
 create or replace function tekil.write_postings(transactions tekil.transaction_row[], effects tekil.effect_row[],
@@ -94,6 +114,7 @@ create or replace function tekil.write_postings(transactions tekil.transaction_r
 as $$
 declare
     posted timestamptz;
+    recorded timestamptz;
     with_entries tekil.transaction_row[] := transactions;
     opening bigint;
     ending bigint;
@@ -102,6 +123,7 @@ begin
     -- With this lock taken first, tekil.lock_ledger_until finds every transaction that has read an older calendar.
     lock table tekil.ledger_transaction in row exclusive mode;
     select greatest(moment, c.posts_from) into posted from tekil.ledger_calendar c where c.only_row;
+    recorded := case when posted <> moment or posted < transaction_timestamp() then clock_timestamp() end;
 
     if may_lack_entries then -- "is true" makes it a hashed subplan
         with_entries := array(
@@ -110,9 +132,9 @@ begin
     end if;
     with headers as (
         insert into tekil.ledger_transaction (
-               transaction_id, kind, operation_id, description, posted_by, posted_at,
+               transaction_id, kind, operation_id, description, posted_by, posted_at, recorded_at,
                reversal_of)
-        select t.transaction_id, t.kind, t.payment_id, t.description, t.posted_by, posted,
+        select t.transaction_id, t.kind, t.payment_id, t.description, t.posted_by, posted, recorded,
                case t.kind when 'reversal' then t.payment_id end
           from unnest(with_entries) t),
     entries as (
@@ -136,7 +158,8 @@ begin
           from unnest(effects) e where e.reservation_status = 'Active';
     end if;
     if ending > 0 then
-        update tekil.stored_reservation r set status = e.reservation_status, ended_at = posted, is_indexed = false
+        update tekil.stored_reservation r
+           set status = e.reservation_status, ended_at = greatest(posted, r.created_at), is_indexed = false
           from unnest(effects) e
          where e.reservation_status <> 'Active' and r.operation_id = e.operation_id and r.ended_at is null
            and (r.account_id, r.amount_minor) is not distinct from (e.account_id, e.amount_minor);

@@ -79,17 +79,29 @@ create or replace function tekil.post_ended(ended tekil.change_row[], kinds text
     posted_by text, moment timestamptz) returns void
     language plpgsql
 as $$
+declare
+    transactions tekil.transaction_row[] := array(
+        select tekil.transaction_row(
+                   transaction_id => c.id, posted_by => posted_by,
+                   kind => case when resolution is not null then 'resolution'
+                                when c.subject = 'Payment' then 'charge'
+                                when c.subject = 'Refund' then 'reversal'
+                                else 'withdrawal' end,
+                   payment_id => case when c.subject <> 'Withdrawal' then c.owner_id end)
+          from unnest(ended) c where c.becomes = 'Completed' and (c.facts ? 'chargeReference') is not true);
+    effects tekil.effect_row[] := coalesce(resolution, tekil.final_effects(ended));
+    waited constant tekil.change_row[] := array(
+        select c from unnest(ended) c where c.becomes = 'Completed' and c.was <> 'Processing');
+    late uuid[];
 begin
-    perform tekil.post(
-        array(select tekil.transaction_row(
-                         transaction_id => c.id, posted_by => posted_by,
-                         kind => case when resolution is not null then 'resolution'
-                                      when c.subject = 'Payment' then 'charge'
-                                      when c.subject = 'Refund' then 'reversal'
-                                      else 'withdrawal' end,
-                         payment_id => case when c.subject <> 'Withdrawal' then c.owner_id end)
-                from unnest(ended) c where c.becomes = 'Completed' and (c.facts ? 'chargeReference') is not true),
-        coalesce(resolution, tekil.final_effects(ended)), moment);
+    if cardinality(waited) > 0 then
+        late := tekil.post_late_outcomes(waited, transactions, effects, by_operators => posted_by like 'request %');
+    end if;
+    if cardinality(late) > 0 then
+        transactions := array(select t from unnest(transactions) t where t.transaction_id <> all (late));
+        effects := array(select e from unnest(effects) e where e.operation_id <> all (late));
+    end if;
+    perform tekil.post(transactions, effects, moment);
 
     if 'withdrawal' = any (kinds) then
         insert into tekil.withdrawal_posting

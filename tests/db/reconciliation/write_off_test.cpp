@@ -13,9 +13,9 @@ class WriteOffTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void whatIsMissingOfAPayoutIsALossAsItWasShown();
+    void whatIsMissingOfAPayoutIsAFeeAsItWasShown();
     void whatComesAfterItWasWrittenOffIsTooMuch();
-    void whatComesOfAShortPayoutAfterItsWriteOffTakesTheLossBack();
+    void whatComesOfAShortPayoutAfterItsWriteOffReversesTheFee();
     void theRestOfAPayoutIsMatchedByHand();
     void aChargeThatIsToldAfterItsWriteOffIsACase();
     void aWrongMatchIsTakenBackByTwoPeople();
@@ -43,13 +43,14 @@ private:
     static std::string written(const ActionDesk& desk)
     {
         return desk.sql(
-            "select string_agg(a.purpose || ' ' || e.amount_minor, ', ' order by e.posted_at, a.purpose) from "
+            "select string_agg(a.purpose || ' ' || e.amount_minor, ', ' order by coalesce(t.recorded_at, t.posted_at), "
+            "a.purpose) from "
             "tekil.ledger_entry e join tekil.account a using (account_id) join tekil.ledger_transaction t using "
             "(transaction_id) where t.kind = 'write_off'");
     }
 };
 
-void WriteOffTest::whatIsMissingOfAPayoutIsALossAsItWasShown()
+void WriteOffTest::whatIsMissingOfAPayoutIsAFeeAsItWasShown()
 {
     ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}, {"TX000118", 4'000}}));
@@ -59,7 +60,7 @@ void WriteOffTest::whatIsMissingOfAPayoutIsALossAsItWasShown()
     const QJsonArray entries = seen["entries"_L1].toArray();
     QCOMPARE(entries.size(), 2);
     QCOMPARE(entries.at(0)["purpose"_L1].toString() + QString::number(entries.at(0)["amountMinor"_L1].toInteger()),
-             u"loss-50"_s);
+             u"fees-50"_s);
     QCOMPARE(entries.at(1)["purpose"_L1].toString() + QString::number(entries.at(1)["amountMinor"_L1].toInteger()),
              u"clearing50"_s);
     Ask half = about("write_off", ask.object);
@@ -71,7 +72,7 @@ void WriteOffTest::whatIsMissingOfAPayoutIsALossAsItWasShown()
     desk.approved(about("write_off", openCase(desk, "payout_over")));
     QCOMPARE(desk.execute(), std::string("executed"));
     QCOMPARE(desk.execute(), std::string("executed"));
-    QCOMPARE(written(desk), std::string("clearing 50, loss -50, clearing -2, suspense 2"));
+    QCOMPARE(written(desk), std::string("clearing 50, fees -50, clearing -2, suspense 2"));
     QCOMPARE(desk.sql("select string_agg(kind || ' ' || at_risk_minor, ', ') from tekil.reconciliation_case where "
                       "state = 'open'"),
              std::string("suspense 2"));
@@ -98,7 +99,7 @@ void WriteOffTest::whatComesAfterItWasWrittenOffIsTooMuch()
     QCOMPARE(desk.complaints(), std::string());
 }
 
-void WriteOffTest::whatComesOfAShortPayoutAfterItsWriteOffTakesTheLossBack()
+void WriteOffTest::whatComesOfAShortPayoutAfterItsWriteOffReversesTheFee()
 {
     ActionDesk desk;
     import(desk, payoutFile({{"TX000117", 3'000}}));
@@ -111,7 +112,7 @@ void WriteOffTest::whatComesOfAShortPayoutAfterItsWriteOffTakesTheLossBack()
              std::string("payout_over 70"));
     desk.approved(about("write_off", openCase(desk, "payout_over")));
     QCOMPARE(desk.execute(), std::string("executed"));
-    QCOMPARE(written(desk), std::string("clearing 100, loss -100, clearing -70, loss 70"));
+    QCOMPARE(written(desk), std::string("clearing 100, fees -100, clearing -70, fees 70"));
     QCOMPARE(desk.complaints(), std::string());
 }
 

@@ -91,7 +91,8 @@ begin
         look.code := 'no_such_object';
         return look;
     end if;
-    posted := array(select row (e.operation_id, e.part, e.line, null, e.amount_minor, e.currency, null, e.facts)::tekil.effect_preview
+    posted := array(select row (e.operation_id, e.part, e.line, case e.facts ->> 'purpose' when 'collection' then e.account_id end,
+                                e.amount_minor, e.currency, null, e.facts)::tekil.effect_preview
                       from tekil.write_off_effect(found.case_id) e order by e.line);
     look.object_id := found.case_id::text;
     look.operation_id := found.operation_id;
@@ -111,7 +112,7 @@ begin
 end
 $$;
 
--- Posts what will not come as a loss, or takes a loss back that was none, and ends its case. What has not arrived is looked for further
+-- Posts a write-off, or reverses an earlier one, and ends its case. What has not arrived is looked for further
 -- on: what comes yet is more than is expected then.
 create or replace function tekil.run_write_off(held tekil.action_request, posted_by text) returns tekil.action_run
     language plpgsql
@@ -122,12 +123,7 @@ declare
     found tekil.reconciliation_case;
 begin
     select * into found from tekil.reconciliation_case c where c.case_id = held.object_id::bigint;
-    update tekil.clearing_payout c set is_due = true where c.payout_id = found.subject and c.merchant_id is not null;
-    perform tekil.system_account(e.facts ->> 'purpose', e.currency, case e.facts ->> 'purpose' when 'clearing' then found.provider_id end)
-       from tekil.write_off_effect(found.case_id) e;
-    perform tekil.post(array[row (md5('write-off ' || found.case_id)::uuid, 'write_off', null, null, posted_by)::tekil.transaction_row], array(
-        select row (e.operation_id, e.part, e.line, e.account_id, e.amount_minor, e.currency, null)::tekil.effect_row
-          from tekil.write_off_effect(found.case_id) e), moment);
+    perform tekil.post_write_off(found, posted_by);
     if found.kind = 'debt' and not exists (select from tekil.ledger_entry e
                                             where e.transaction_id = md5('write-off ' || found.case_id)::uuid
                                               and e.amount_minor = held.amount_minor) then
@@ -142,6 +138,42 @@ begin
        and (c.case_id = found.case_id or found.kind = 'charge_found');
     update tekil.reconciliation_case c set state = 'resolved', resolved_at = moment where c.case_id = found.case_id;
     return row ('executed', null, '{}')::tekil.action_run;
+end
+$$;
+
+-- Posts a case's write-off. What a merchant bears was debited as part of its payout, so that part is credited to it,
+-- and its balance stays the same. The credit comes first, or the account would owe the amount in between.
+create or replace function tekil.post_write_off(c tekil.reconciliation_case, posted_by text) returns void
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    merchant bigint;
+    effects tekil.effect_row[];
+    borne_minor bigint;
+    payout_legs tekil.settlement_leg[];
+begin
+    update tekil.clearing_payout p set is_due = true where p.payout_id = c.subject and p.merchant_id is not null
+    returning p.merchant_id into merchant;
+    select array_agg(tekil.effect_row(
+               operation_id => e.operation_id, part => e.part, line => e.line, amount_minor => e.amount_minor,
+               currency => e.currency,
+               account_id => coalesce(e.account_id, tekil.owner_account(e.facts ->> 'purpose', e.currency,
+                                                                        c.provider_id, merchant)))),
+           -sum(e.amount_minor) filter (where e.facts ->> 'purpose' = 'collection')
+      into effects, borne_minor from tekil.write_off_effect(c.case_id) e;
+    payout_legs := array(
+        select tekil.leg('merchant_payout', 'collection', 'paid_out', -borne_minor, p.currency, p.pays_on, merchant,
+                         payout_id => p.payout_id,
+                         reference => coalesce(p.names[1], p.merchant_no, p.payout_id::text))
+          from tekil.payout p where p.payout_id = c.subject and borne_minor <> 0);
+
+    perform tekil.post_settlement(c.provider_id, payout_legs, posted_by) where borne_minor > 0;
+    perform tekil.post_dated(
+        array[tekil.transaction_row(transaction_id => (effects[1]).operation_id, kind => 'write_off',
+                                    posted_by => posted_by)],
+        effects, tekil.case_day(c, null), '{}', payment => null, is_urgent => false);
+    perform tekil.post_settlement(c.provider_id, payout_legs, posted_by) where borne_minor < 0;
 end
 $$;
 

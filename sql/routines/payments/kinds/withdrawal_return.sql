@@ -85,7 +85,8 @@ $$;
 grant execute on function tekil.apply_file_outcome to tekil_engine;
 
 -- Posts that the provider has paid more for a withdrawal, or less if the amount is negative. What its account lacks becomes a debt;
--- suspense stands in for a closed account. The caller holds the withdrawal.
+-- suspense stands in for a closed account. A return from a file falls on its line's day, and the reversal of a return
+-- on the return's. The caller holds the withdrawal.
 create or replace function tekil.post_withdrawn(w tekil.withdrawal, transaction_id uuid, kind text, amount_minor bigint, posted_by text) returns void
     language plpgsql
     set search_path = pg_catalog
@@ -94,11 +95,21 @@ declare
     clearing constant bigint := tekil.system_account('clearing', w.currency, w.provider_id);
     account constant bigint := (select case a.status when 'open' then a.account_id else tekil.system_account('suspense', w.currency, null) end
                                   from tekil.account a where a.account_id = w.account_id);
+    day date;
 begin
+    if amount_minor > 0 or w.is_returned_by_file then
+        day := greatest(
+            (select tekil.business_day(max(t.posted_at))
+               from tekil.withdrawal_posting p join tekil.ledger_transaction t using (transaction_id)
+              where p.withdrawal_id = w.withdrawal_id),
+            case when amount_minor < 0 then (select coalesce(max(tekil.day_of_line(l.line_id)), 'infinity')
+                                               from tekil.settlement_line_all l
+                                              where l.withdrawal_id = w.withdrawal_id) end);
+    end if;
     if amount_minor > 0 then
-        perform tekil.post_or_owe(transaction_id, kind, account, clearing, amount_minor, posted_by, null, w.withdrawal_id);
+        perform tekil.post_or_owe(transaction_id, kind, account, clearing, amount_minor, posted_by, null, w.withdrawal_id, day);
     else
-        perform tekil.post_or_owe(transaction_id, kind, clearing, account, -amount_minor, posted_by, null, w.withdrawal_id);
+        perform tekil.post_or_owe(transaction_id, kind, clearing, account, -amount_minor, posted_by, null, w.withdrawal_id, day);
     end if;
     insert into tekil.withdrawal_posting values (transaction_id, w.withdrawal_id);
 end

@@ -223,6 +223,7 @@ declare
     m tekil.movement;
     accounts bigint[];
     id uuid;
+    day date;
 begin
     select * into c from tekil.reconciliation_case x where x.case_id = held.object_id::bigint;
     if c.kind = 'dispute_contradicted' then
@@ -255,15 +256,16 @@ begin
         if not booking.is_approved then
             raise exception 'the case or an account changed while it was being booked' using errcode = 'P0001';
         end if;
+        day := tekil.case_day(c, m.line_id);
         perform tekil.post_or_owe(id, m.kind, accounts[1], accounts[2], abs(m.amount_minor), posted_by, held.operation_id,
-                                  coalesce(m.refund_id, held.operation_id, c.subject));
+                                  coalesce(m.refund_id, held.operation_id, c.subject), day);
         if m.refund_id is not null then
             perform tekil.record_booked_refund(c, m, accounts[1], posted_by);
         end if;
         insert into tekil.case_booking (provider_id, movement, sequence, case_id, request_id, transaction_id, kind, operation_id,
-            refund_id, line_id, reference, amount_minor, currency)
+            refund_id, line_id, reference, amount_minor, currency, source_date)
         values (c.provider_id, m.movement, booking.sequence, c.case_id, held.request_id, id, m.kind, held.operation_id,
-            m.refund_id, m.line_id, m.reference, m.amount_minor, m.currency);
+            m.refund_id, m.line_id, m.reference, m.amount_minor, m.currency, day);
     end loop;
     if not found then
         return row ('stale', 'object_state', '{}')::tekil.action_run;

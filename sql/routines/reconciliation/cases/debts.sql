@@ -77,10 +77,12 @@ grant execute on function tekil.unspent_wallets to tekil_engine;
 -- Money that comes back for the cause of a written-off debt belongs to the operator, who bore the loss. This makes that
 -- much a debt again, and the credit that the caller posts next repays it. Any other credit stays with the account.
 --
--- It is the only place that decides this. Its callers are the three ways in which money comes back: tekil.post_or_owe
--- (bookings and withdrawals), tekil.post_dated (disputes, reports and voids), and the trigger below (a refund that fails).
+-- It is the only place that decides this. Its callers are the two ways in which money comes back: tekil.post_dated
+-- (bookings, withdrawals, disputes, reports and voids), and the trigger below (a refund that fails).
+-- The reversal has the time of that money, but is never before the write-off.
 -- A cause gets back at most what it added to the debt, and an account at most what is still written off.
-create or replace function tekil.reverse_write_offs(movements tekil.debt_movement[], posted_by text) returns void
+create or replace function tekil.reverse_write_offs(movements tekil.debt_movement[], posted_by text,
+    moment timestamptz) returns void
     language plpgsql
     set search_path = pg_catalog
     set jit = off
@@ -127,8 +129,14 @@ begin
           from jsonb_object_keys(by_cause) k
          cross join lateral (select x.payment_id from tekil.operation x where x.operation_id = k::uuid limit 1) o
         having count(*) = 1;
-        perform tekil.post_transfer(id, 'debt', tekil.system_account('receivable', credited.currency, null),
-                                    tekil.system_account('loss', credited.currency, null), returned, posted_by, payment);
+        perform tekil.post_backdated(
+            array[tekil.transaction_row(transaction_id => id, kind => 'debt', payment_id => payment,
+                                        posted_by => posted_by)],
+            tekil.entry_pair(id, tekil.system_account('receivable', credited.currency, null),
+                             tekil.system_account('loss', credited.currency, null), returned, credited.currency),
+            greatest(moment, (select max(t.posted_at)
+                                from tekil.debt_change c join tekil.ledger_transaction t using (transaction_id)
+                               where c.account_id = credited.account_id and c.cause = 'written_off')));
         perform tekil.change_debt(credited.account_id, 'reinstated', returned, id, payment);
     end loop;
 end
@@ -142,7 +150,7 @@ create or replace function tekil.follow_failed_refund() returns trigger
 as $$
 begin
     perform tekil.reverse_write_offs(array[tekil.debt_movement_of(new.account_id, new.refund_id, new.amount_minor)],
-                                     'refund ' || new.refund_id);
+                                     'refund ' || new.refund_id, clock_timestamp());
     return null;
 end
 $$;

@@ -8,8 +8,9 @@ create or replace function tekil.follow_suspense() returns trigger
     set jit = off
 as $$
 begin
-    perform tekil.open_suspense_cases(new.account_id, transaction_timestamp());
-    -- An entry with an earlier time needs the whole account to be read.
+    perform tekil.open_suspense_cases(
+        new.account_id, least(transaction_timestamp(), (select min(t) from unnest(tekil.backdated_times()) t)));
+    -- An entry with any other time needs the whole account to be read.
     perform tekil.open_suspense_cases(new.account_id, '-infinity')
        from tekil.account a
       where a.account_id = new.account_id
@@ -94,7 +95,7 @@ begin
     insert into tekil.suspense_entry values (entry.transaction_id, entry.line, to_case, share_minor, names);
     left_minor := (select sum(s.amount_minor) from tekil.suspense_entry s where s.case_id = to_case);
     if left_minor = 0 then
-        update tekil.reconciliation_case c set state = 'resolved', resolved_at = entry.posted_at where c.case_id = to_case;
+        update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp() where c.case_id = to_case;
     else
         update tekil.reconciliation_case c
            set at_risk_minor = abs(left_minor),
@@ -167,7 +168,8 @@ declare
           from jsonb_array_elements(held.effect -> 'entries') e order by (e ->> 'amountMinor')::bigint);
 begin
     perform tekil.post_or_owe(held.request_id, 'suspense', accounts[1], accounts[2], held.amount_minor, posted_by, held.operation_id,
-                              held.operation_id);
+                              held.operation_id, (select tekil.case_day(c, null) from tekil.reconciliation_case c
+                                                   where c.case_id = held.object_id::bigint));
     perform tekil.assign_suspense(e, held.object_id::bigint, e.amount_minor, '{}')
        from tekil.ledger_entry e join tekil.account a using (account_id)
       where e.transaction_id = held.request_id and a.purpose = 'suspense';

@@ -67,9 +67,10 @@ begin
         array[tekil.transaction_row(transaction_id => id, kind => kind, payment_id => paid.operation_id,
                                     posted_by => posted_by)],
         tekil.entry_pair(id, debited, credited, abs(minor), currency),
-        case when source.day is null then clock_timestamp() else tekil.time_in_day(source.day) end,
+        source.day,
         array[tekil.debt_movement_of(debited, paid.operation_id, -abs(minor)),
-              tekil.debt_movement_of(credited, paid.operation_id, abs(minor))]);
+              tekil.debt_movement_of(credited, paid.operation_id, abs(minor))],
+        payment => case kind when 'chargeback' then paid.operation_id end, is_urgent => kind = 'chargeback');
 
     insert into tekil.dispute_posting (
            transaction_id, dispute_id, provider_id, currency, line_id, source_date,

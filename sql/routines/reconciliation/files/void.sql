@@ -154,7 +154,8 @@ begin
         perform tekil.post_or_owe(id, booking.kind, min(e.account_id) filter (where e.amount_minor > 0),
                     min(e.account_id) filter (where e.amount_minor < 0), abs(booking.amount_minor), posted_by, booking.operation_id,
                     coalesce(booking.refund_id, booking.operation_id,
-                             (select c.subject from tekil.reconciliation_case c where c.case_id = booking.case_id)))
+                             (select c.subject from tekil.reconciliation_case c where c.case_id = booking.case_id)),
+                    tekil.business_day(min(e.posted_at)))
            from tekil.ledger_entry e where e.transaction_id = booking.transaction_id;
         booking.sequence := (select max(b.sequence) + 1 from tekil.case_booking b
                               where b.provider_id = booking.provider_id and b.movement = booking.movement);

@@ -240,7 +240,7 @@ begin
     outcomes := tekil.apply_void(file, plan, request, 'request ' || request, request);
     set constraints tekil.follow_suspense immediate; -- it resolves cases at commit
     cases := (select count(*) from tekil.reconciliation_case c where c.case_id = any (open_cases) and c.state <> 'open');
-    dated := string_to_array(rtrim(current_setting('tekil.posted_times', true)), ' ');
+    dated := tekil.backdated_times();
     select jsonb_agg(x) into entries
       from (select case when a.kind <> 'system' then a.account_id end as account_id, a.purpose, sum(e.amount_minor) as minor, a.currency
               from tekil.ledger_entry e join tekil.ledger_transaction t using (transaction_id) join tekil.account a using (account_id)

@@ -233,7 +233,8 @@ as $$
                           join tekil.ledger_transaction t using (transaction_id)
                           join tekil.ledger_entry e on e.transaction_id = p.transaction_id and e.line = 1
                          where p.withdrawal_id = w.withdrawal_id and t.kind = 'withdrawal_return'
-                           and t.posted_at >= w.returned_at order by t.posted_at desc limit 1), 0)
+                           and coalesce(t.recorded_at, t.posted_at) >= w.returned_at
+                         order by coalesce(t.recorded_at, t.posted_at) desc limit 1), 0)
       from (select l.withdrawal_id from unnest((plan).lines) i (line_id) join tekil.withdrawal_line l using (line_id) where l.is_return
             union
             select x.withdrawal_id from tekil.failed_withdrawal x where x.file_id = (plan).file_id) listed

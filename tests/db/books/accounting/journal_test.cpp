@@ -168,18 +168,6 @@ private Q_SLOTS:
                  "2024-03-04");
     }
 
-    void aDebtHasTheDayOfItsBalance()
-    {
-        Treasury tekil;
-        CardShop shop(tekil);
-        shop.beOwnShop();
-        shop.day = QDate(2024, 3, 4);
-        shop.report({{"fee", -500}});
-        QCOMPARE(shop.books.sql("select string_agg(kind || ' ' || (posted_at < '2024-03-05Z'), ', ' order by kind) "
-                                "from tekil.ledger_transaction where kind in ('debt', 'fee')"),
-                 "debt false, fee true");
-    }
-
     void aChargebackLineAndItsVoidFallOnItsDay()
     {
         Treasury tekil;

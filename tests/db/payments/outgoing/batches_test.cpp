@@ -87,7 +87,7 @@ private Q_SLOTS:
     void aCreditPaysADebtBeforeItsBatchCanSpendIt()
     {
         m_shop->books.sql("select tekil.post_or_owe(gen_random_uuid(), 'transfer', " + m_shop->books.wallet + ", "
-                          + m_shop->collection + ", 3000, 'test', null, null)");
+                          + m_shop->collection + ", 3000, 'test', null, null, null)");
         QCOMPARE(transfer({50, -50, -20}), "201 402 201 100/0"s);
     }
 
