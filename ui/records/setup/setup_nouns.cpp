@@ -153,7 +153,8 @@ SetupNoun providers()
             Texts::tr("Providers"),
             Texts::tr("No providers."),
             Texts::tr("Add the bank or payment service that charges your customers."),
-            ids("providerKind shared merchants url feesPaidBy payoutsTo otherTraffic fetchFrom fetchEveryMs apiSecret "
+            ids("providerKind shared merchants url feesPaidBy payoutsTo otherTraffic bankText fetchFrom fetchEveryMs "
+                "apiSecret "
                 "clientCertificate ca proxy proxyLogin "
                 "rate ratePerMinute simulated capability features paymentMethods publicUrl timeoutMs keyWindowMs "
                 "inquiryGraceMs notFoundFinal maxConcurrency "

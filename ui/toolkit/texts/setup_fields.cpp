@@ -188,6 +188,10 @@ Fields ownerFields()
                   Texts::tr("Choose Merchant for your own shop. Each payout then lowers its balance."))},
         {u"otherTraffic"_s, declared(Texts::tr("Other systems on this account"),
                                      Texts::tr("If expected, their lines are posted to one account, without cases."))},
+        {u"bankText"_s,
+         declared(Texts::tr("Text on bank statements"),
+                  Texts::tr("Such as STRIPE. In later statements, a deposit with this text is matched by its amount "
+                            "and day."))},
         {u"settledOnly"_s, declared(Texts::tr("May withdraw only settled card money"))}};
 }
 
@@ -424,6 +428,7 @@ QString setupProblemText(const QJsonObject& facts)
         {u"features"_s, Texts::tr("List authorize, checkout or withdraw, separated by commas.")},
         {u"payment_methods"_s,
          Texts::tr("List up to 20 different names in lower case and without spaces, such as card,ideal.")},
+        {u"bank_text"_s, Texts::tr("Use up to 60 characters, with a word of at least three letters or digits.")},
         {u"open_stages"_s,
          Texts::tr("An open authorization or checkout will credit this account. Capture or cancel it first.")},
         {u"not_for_kind"_s, Texts::tr("This type of provider does not have this setting.")},

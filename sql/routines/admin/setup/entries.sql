@@ -53,6 +53,7 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
        || case when v.kind = 'internal' then '{}' else jsonb_build_object(
            'feesPaidBy', case when v.merchant_pays_fees then 'merchant' else 'operator' end,
            'payoutsTo', case when v.payout_merchant_id is null then 'operator' else 'merchant' end,
+           'bankText', v.bank_text,
            'otherTraffic', case when v.expects_other_traffic then 'expected' else 'none' end) end
        || case when v.kind not in ('stripe', 'iyzico') then '{}' else jsonb_build_object(
            'fetchFrom', f.starts_on, 'fetchEveryMs', (extract(epoch from coalesce(f.every, '1 hour')) * 1000)::bigint,

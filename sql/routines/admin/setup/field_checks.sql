@@ -60,6 +60,7 @@ begin
         when 'choice' then given = any (allowed)
         when 'credential' then given = 'new' -- its value comes as the change's secret
         when 'name' then tekil.text_problem(given, 200, true) is null and given !~ '[\t\r\n]'
+        when 'bank_text' then given ~ '^[^[:cntrl:]]{3,60}$' and tekil.plain_words(given) ~ '[A-Z0-9]{3}'
         when 'customer_id' then length(given) between 1 and 128
         when 'event_id' then length(given) <= 200
         when 'time' then given ~ '^([01][0-9]|2[0-3]):[0-5][0-9]$'
@@ -111,6 +112,7 @@ select * from (values
     ('range', 'the value is out of range'),
     ('amount', 'enter a positive number with at most 4 decimals'),
     ('text', 'use 1 to 200 characters, without control characters'),
+    ('bank_text', 'use up to 60 characters, with a word of at least three letters or digits'),
     ('name', 'use 1 to 63 of a-z, 0-9, _ and -, starting with a letter or a digit'),
     ('login', 'use 1 to 63 of a-z, 0-9, _ and ., starting with a letter; names of the system are reserved'),
     ('taken', 'this name is already in use'),

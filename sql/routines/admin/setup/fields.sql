@@ -86,6 +86,8 @@ select f.noun, f.field, rtrim(f.type, '?') as type, f.type like '%?' as may_be_n
      'Whose bank account it pays; at first the operator''s'),
     ('provider', 'otherTraffic', 'choice', 'none expected', 'set', 'owners', '--other-traffic',
      'Whether other systems use its account; at first none'),
+    ('provider', 'bankText', 'bank_text?', null, 'set', 'owners', '--bank-text',
+     'The words that mark its deposits on bank statements, such as STRIPE; or none'),
     ('provider', 'fetchFrom', 'date?', null, 'set', 'fetch', '--fetch-from',
      'Fetches settlement data from Stripe or iyzico, starting with this day, such as 2026-03-05; or none'),
     ('provider', 'fetchEveryMs', 'duration', '60000 86400000', 'set', 'fetch', '--fetch-every',

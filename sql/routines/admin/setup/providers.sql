@@ -130,7 +130,7 @@ begin
            settlement_zone = wanted ->> 'zone', settlement_folder = wanted ->> 'folder',
            settlement_fee_percent = (wanted ->> 'feePercent')::numeric, settlement_fee_fixed = (wanted ->> 'feeFixed')::numeric
      where v.provider_id = id;
-    perform tekil.apply_owner_change(id, change) where change ?| '{feesPaidBy,payoutsTo,otherTraffic}';
+    perform tekil.apply_owner_change(id, change) where change ?| '{feesPaidBy,payoutsTo,otherTraffic,bankText}';
     return id;
 end
 $$;
@@ -163,7 +163,7 @@ begin
 end
 $$;
 
--- Sets who owns a provider's fees, payouts and other traffic. Earlier postings stay as they are.
+-- Sets who owns a provider's fees, payouts and other traffic, and the text of its deposits. Earlier postings stay as they are.
 create or replace function tekil.apply_owner_change(provider bigint, change jsonb) returns void
     language sql
     set search_path = pg_catalog
@@ -171,6 +171,7 @@ as $$
     update tekil.provider v
        set merchant_pays_fees = coalesce(change ->> 'feesPaidBy' = 'merchant', v.merchant_pays_fees),
            expects_other_traffic = coalesce(change ->> 'otherTraffic' = 'expected', v.expects_other_traffic),
+           bank_text = case when change ? 'bankText' then change ->> 'bankText' else v.bank_text end,
            payout_merchant_id = case change ->> 'payoutsTo' when 'merchant' then tekil.sole_merchant(provider) when 'operator' then null
                                      else v.payout_merchant_id end
      where v.provider_id = provider;

@@ -50,6 +50,7 @@ begin
           from told t left join known k on (k.amount_minor, k.came_on) = (t.amount_minor, t.came_on) order by t.line_id)
     insert into tekil.deposit_word (word, line_id, imported_with)
     select distinct md5(w.word)::uuid, t.line_id, t.file_id from told t cross join lateral unnest(tekil.reference_words(t.words)) w (word);
+    perform tekil.mark_deposits(line_ids, records, texts);
     -- With statistics of an almost empty table, the planner scans a whole index for each new deposit.
     if cardinality(line_ids) >= 5000 and (select c.reltuples from pg_class c where c.oid = 'tekil.deposit_all'::regclass) < 1000
        and exists (select from tekil.deposit offset 1000) then

@@ -1,9 +1,9 @@
 -- The rules by which payouts and deposits are the same money.
 
 -- Deposits whose text names payouts by a reference that is long enough to be no chance. Of the same money, one is the other.
--- Else one deposit may be several payouts, or several deposits one payout. What is missing then may still come: it is a case
--- once the third business day is over, and what comes later joins it, up to what is missing. Other money by a name that several
--- payouts of about those days share is only proposed.
+-- Else one deposit may be several payouts, or several deposits one payout. Another amount is matched too, so that it is
+-- posted on its day. The difference is a case, and what comes later joins it, up to what is missing. Another amount by a name that
+-- several payouts of about those days share is only proposed, once the third business day is over.
 create or replace function tekil.fit_by_name(payout_ids uuid[]) returns setof tekil.payout_fit
     language plpgsql stable
     set search_path = pg_catalog
@@ -50,11 +50,11 @@ begin
     joined as materialized (
         select array_agg(r.payout_id order by r.payout_id) as payouts, array[r.line_id] as deposits
           from rest r group by r.line_id
-        having max(r.deposits) = 1 and (sum(r.paid) = max(r.came) or bool_and(r.is_late and r.is_own))
+        having max(r.deposits) = 1 and (sum(r.paid) = max(r.came) or bool_and(r.is_own))
         union all
         select array[r.payout_id], array_agg(r.line_id order by r.line_id)
           from rest r group by r.payout_id
-        having max(r.payouts) = 1 and count(*) > 1 and (sum(r.came) = max(r.paid) or bool_and(r.is_late and r.is_own)))
+        having max(r.payouts) = 1 and count(*) > 1 and (sum(r.came) = max(r.paid) or bool_and(r.is_own)))
     select array[e.payout_id], array[e.line_id], 'R11', true from equal e
     union all select j.payouts, j.deposits, 'R11', true from joined j
     union all
@@ -66,8 +66,9 @@ end
 $$;
 
 -- Deposits that are exactly the sum of some payouts of one pool, ranked by their claim: 1, the text names them and the day is the same;
--- 2, it names them within three business days; 3, it names nothing, and they are sums of that day; 4, only the amount and the approximate
--- day agree. A match needs claim 1 or 2, a single set for the deposit, and no other deposit with as good a claim. The rest is proposed.
+-- 2, it names them within three business days; 3 and 4, the same with only their provider's bank text; 5, it names nothing, and they are
+-- sums of that day; 6, only the amount and the approximate day agree.
+-- A match needs a claim up to 4, a single set for the deposit, and no other deposit with as good a claim. The rest is proposed.
 create or replace function tekil.fit_by_sum(payout_ids uuid[]) returns setof tekil.payout_fit
     language plpgsql stable
     set search_path = pg_catalog
@@ -91,13 +92,14 @@ begin
     sized as (select p.*, count(*) over (partition by p.pool, p.place / 8)::int as size from placed p),
     subsets as (
         select array_agg(p.payout_id order by p.payout_id) as payouts, sum(p.amount_minor)::bigint as total, p.currency, max(p.pays_on) as pays_on,
-               p.merchant_no, bool_and(p.line_id is null) as are_sums, max(p.size) <= 4 or count(*) in (1, max(p.size)) as is_plain
+               p.merchant_no, bool_and(p.line_id is null) as are_sums, max(p.size) <= 4 or count(*) in (1, max(p.size)) as is_plain,
+               min(p.provider_id) as provider_id
           from sized p cross join lateral generate_series(1, (1 << p.size) - 1) m (mask)
          where (m.mask >> p.place % 8) & 1 = 1
          group by p.pool, p.merchant_no, p.currency, p.place / 8, m.mask
         union all
         select array_agg(p.payout_id order by p.payout_id), sum(p.amount_minor)::bigint, p.currency, max(p.pays_on), p.merchant_no,
-               bool_and(p.line_id is null), true
+               bool_and(p.line_id is null), true, min(p.provider_id)
           from placed p group by p.pool, p.merchant_no, p.currency having count(*) > 8),
     sets as materialized (select distinct on (s.payouts) s.* from subsets s order by s.payouts, s.is_plain desc),
     came as materialized (
@@ -121,8 +123,12 @@ begin
                                or cardinality(s.payouts) = 1
                                   and (d.line_id, s.payouts[1]) in (select t.line_id, t.payout_id from told t where t.payout_id is not null)
                           then case when d.is_on_day then 1 else 2 end
-                          when s.are_sums and d.is_on_day and d.line_id not in (select t.line_id from told t) then 3
-                          else 4 end as claim offset 0) c
+                          when d.line_id in (select t.line_id from told t) then 6
+                          when s.provider_id in (select v.provider_id from tekil.provider v where v.bank_text is not null)
+                               and s.provider_id = any (tekil.deposit_providers(d.line_id))
+                          then case when d.is_on_day then 3 else 4 end
+                          when s.are_sums and d.is_on_day then 5
+                          else 6 end as claim offset 0) c
          -- Among many payouts some sum is by chance that of a stranger's transfer.
          where c.claim < 3 or s.is_plain),
     best as (
@@ -131,11 +137,12 @@ begin
         select b.*, min(b.claim) over (partition by p.id) as least, count(*) over (partition by p.id, b.claim) as rivals
           from best b cross join lateral unnest(b.payouts) p (id)),
     weighed as (
-        select c.payouts, c.line_id, c.claim, c.claim < 4 and c.sets = 1 and bool_and(c.claim = c.least and c.rivals = 1) as is_only
+        select c.payouts, c.line_id, c.claim, c.claim < 6 and c.sets = 1 and bool_and(c.claim = c.least and c.rivals = 1) as is_only
           from claimed c group by c.payouts, c.line_id, c.claim, c.sets)
     select w.payouts, array[w.line_id],
-           case when w.claim = 4 or w.claim = 3 and w.is_only then 'R13' when w.is_only and cardinality(w.payouts) = 1 then 'R11' else 'R12' end,
-           w.is_only and w.claim < 3
+           case when w.claim = 6 or w.claim = 5 and w.is_only then 'R13' when w.claim in (3, 4) then 'R14'
+                when w.is_only and cardinality(w.payouts) = 1 then 'R11' else 'R12' end,
+           w.is_only and w.claim < 5
       from weighed w;
 end
 $$;

@@ -1,0 +1,57 @@
+-- Where a bank prints no reference, a confirmed text such as "STRIPE" marks a provider's deposits.
+--
+-- A deposit's text can name people and is not stored. So it is searched during the import, and a text that is confirmed
+-- later marks only later statements.
+
+-- Notes the bank texts in these deposits' texts. A bank may break a line, or start a subfield (?20), within a word.
+create or replace function tekil.mark_deposits(line_ids bigint[], records bigint[], texts text[]) returns void
+    language plpgsql
+    set search_path = pg_catalog
+    set enable_hashjoin = on
+    set jit = off
+as $$
+declare
+    line_break constant text := '\r?\n?\?\r?\n?[0-9]\r?\n?[0-9]\r?\n?|\r?\n';
+    confirmed constant text[] := array(select distinct v.bank_text from tekil.provider v where v.bank_text is not null);
+begin
+    if cardinality(confirmed) = 0 then
+        return;
+    end if;
+    insert into tekil.marked_deposit (line_id, bank_text)
+    select l.line_id, c.bank_text
+      from unnest(line_ids) i (line_id)
+     cross join lateral (select * from tekil.deposit_all x where x.line_id = i.line_id offset 0) d
+     cross join lateral (select * from tekil.settlement_line_all x where x.line_id = i.line_id offset 0) l
+      join unnest(records, texts) g (record_no, entry_text) on g.record_no = l.record_no
+     cross join lateral (select concat_ws(' ', g.entry_text, l.provider_ref, l.merchant_ref) as whole) t
+     cross join lateral (select tekil.plain_words(regexp_replace(t.whole, line_break, ' ', 'g') || ' '
+                                                  || regexp_replace(t.whole, line_break, '', 'g')) as words offset 0) w
+      join unnest(confirmed) c (bank_text) on strpos(w.words, tekil.plain_words(c.bank_text)) > 0
+     where d.amount_minor > 0
+        on conflict do nothing;
+end
+$$;
+
+-- A text's words in capitals without accents, each between spaces.
+create or replace function tekil.plain_words(given text) returns text
+    language sql immutable parallel safe
+    return regexp_replace(
+        ' ' || upper(translate(given, 'çğıöşüäéÇĞİÖŞÜÄÉ', 'cgiosuaeCGIOSUAE') collate "C") || ' ',
+        '[^A-Z0-9]+', ' ', 'g');
+
+-- The providers whose bank text a deposit has, on any of the statements that list it.
+create or replace function tekil.deposit_providers(line bigint) returns bigint[]
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+begin
+    return array(
+        select v.provider_id from tekil.provider v
+         where v.bank_text in (
+                   select m.bank_text from tekil.deposit_all d
+                    cross join lateral (select x.line_id from tekil.deposit_all x
+                                         where x.name = d.name and x.place = d.place offset 0) o
+                    cross join lateral (select * from tekil.marked_deposit x where x.line_id = o.line_id offset 0) m
+                    where d.line_id = line));
+end
+$$;
