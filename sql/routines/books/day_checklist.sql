@@ -2,7 +2,8 @@
 
 -- What is still open of everything that began before the end of `last_day`, with the newest note that carries it. Missing and
 -- quarantined files count only for their own day, because nothing may ever replace them. `object_id` names the payment, withdrawal, case,
--- file or provider that the item is about; `detail` is a case's kind, a file's name, a missing file's day, an invoice or a payout's
+-- file or provider that the item is about; `detail` is a case's kind, a file's name, the day of a missing file or statement or of a deposit,
+-- an invoice or a payout's
 -- reference. Clearing and cases have their amounts at the end of the day. A late payout is listed until a case covers it.
 -- Money in transit is no exception: reported money makes a clearing item only seven business days after it became available.
 create or replace function tekil.day_checklist(last_day date) returns setof tekil.closed_day_item
@@ -15,6 +16,7 @@ declare
     result tekil.closed_day_item; -- a column that a later release adds stays null
     period_end constant timestamptz := (select max(d.ends_at) from tekil.days_to_close(last_day) d); -- bounds the index scans
     first_day constant date := (select min(d.day) from tekil.days_to_close(last_day) d);
+    zone constant text := (select c.time_zone from tekil.ledger_calendar c where c.only_row);
     paid_later constant text[] := '{bank_debit,bank_transfer,credit_approval}'; -- such a pending payment is listed once it is overdue
 begin
     for result in
@@ -33,6 +35,11 @@ begin
                case w.kind when 'case' then tekil.case_amount(w.object_id::bigint, p.ends_at) else w.amount_minor end, w.currency, w.opened_at
           from period p join tekil.waiting_item w on w.opened_at < p.ends_at
          where w.kind in ('withdrawal', 'case', 'file') and w.status <> 'quarantined'
+        union all -- a file of these days is imported after them
+        select 'case/' || c.case_id, case c.kind when 'suspense' then 'suspense' else 'case' end, c.case_id::text, c.provider_id, c.kind,
+               c.at_risk_minor, c.currency, tekil.day_start(greatest(d.day, first_day), zone)
+          from tekil.reconciliation_case c cross join lateral (select min(x.day) as day from tekil.case_days(c) x) d
+         where c.state = 'open' and c.opened_at >= period_end and d.day <= last_day
         union all -- also the pending ones, which are not in the inbox yet: their money may belong to these days
         select 'payment/' || r.operation_id, 'unknown_payment', r.operation_id::text, r.provider_id, r.invoice_id, r.amount_minor, r.currency,
                r.created_at
@@ -70,6 +77,15 @@ begin
                         select f.available_on from tekil.clearing_file f
                          where f.file_id = substring(i.subject from '^file/(.*)')::bigint and f.currency = i.currency)), 7) else true end
          group by i.provider_id, i.currency
+        union all
+        select 'deposit/' || u.line_id, case when u.proposal_id is null then 'unmatched_deposit' else 'suggested_deposit' end,
+               coalesce(u.proposal_id::text, 'payout/' || u.payout_id, (select 'file/' || d.file_id from tekil.deposit d where d.line_id = u.line_id)),
+               u.provider_id, to_char(u.came_on, 'YYYY-MM-DD'), u.amount_minor, u.currency, tekil.day_start(u.came_on, zone)
+          from tekil.unposted_deposits(first_day, last_day) u
+        union all
+        select concat_ws('/', 'missing_statement', u.provider_id, u.currency, to_char(u.due_on, 'YYYY-MM-DD')), 'missing_statement',
+               u.provider_id::text, u.provider_id, to_char(u.due_on, 'YYYY-MM-DD'), u.amount_minor, u.currency, tekil.day_start(u.due_on, zone)
+          from tekil.uncovered_payouts(last_day) u where first_day is not null
         union all
         select 'bank/' || b.currency, 'bank_difference', b.currency, null, null, b.matched_minor - b.posted_minor, b.currency, p.starts_at
           from period p, tekil.bank_comparison((select min(d.day) from days d), last_day) b where b.matched_minor <> b.posted_minor)
@@ -109,14 +125,17 @@ begin
 end
 $$;
 
--- What a case had at risk just before an instant. Changes are kept only until their day is closed.
+-- What a case had at risk just before an instant, or has now if it opened later.
+-- Changes are kept only until their day is closed.
 create or replace function tekil.case_amount(of_case bigint, until timestamptz) returns bigint
     language sql stable
     set search_path = pg_catalog
 as $$
     select coalesce((select h.earlier_minor from tekil.case_amount_change h
-                      where h.case_id = of_case and h.changed_at >= until order by h.changed_at limit 1),
-                    (select c.at_risk_minor from tekil.reconciliation_case c where c.case_id = of_case))
+                      where h.case_id = of_case and h.changed_at >= until and c.opened_at < until
+                      order by h.changed_at limit 1),
+                    c.at_risk_minor)
+      from tekil.reconciliation_case c where c.case_id = of_case
 $$;
 
 -- Stores a case's amount before it changes, for tekil.case_amount.
@@ -128,33 +147,4 @@ begin
     insert into tekil.case_amount_change (case_id, changed_at, earlier_minor) values (old.case_id, clock_timestamp(), old.at_risk_minor);
     return null;
 end
-$$;
-
--- The statements' matched lines of these days, against what the ledger has posted to bank accounts for those dates. The two are equal
--- once everything is posted. Payouts of files from before schema 118 were not posted whole, and are left out of both.
-create or replace function tekil.bank_comparison(first_day date, last_day date)
-    returns table (currency text, matched_minor numeric, posted_minor numeric)
-    language sql stable rows 2
-    set search_path = pg_catalog
-    set plan_cache_mode = force_custom_plan
-    set jit = off
-as $$
-    select x.currency, sum(x.matched), sum(x.posted)
-      from (select p.currency, a.amount_minor, 0
-              from tekil.payout p join tekil.settlement_file f using (file_id) cross join lateral tekil.arrival_days(p.payout_id) a
-             where f.is_posted_whole and a.day between first_day and last_day
-               and p.payout_id in (select r.payout_id from tekil.deposit d join tekil.deposit_arrival n using (line_id)
-                                     join tekil.payout_arrival r using (arrival_id) where d.came_on between first_day and last_day)
-            union all
-            select d.currency, d.amount_minor, 0 from tekil.deposit d join tekil.settlement_file f using (file_id)
-             where d.withdrawal_id is not null and d.place > 0 and d.came_on between first_day and last_day
-               and (f.is_posted_whole or exists (select from tekil.settlement_posting s where s.withdrawal_id = d.withdrawal_id))
-             group by d.withdrawal_id, d.currency, d.amount_minor
-            union all
-            select e.currency, 0, -e.amount_minor from tekil.posted_leg s join tekil.ledger_entry e on e.transaction_id = s.transaction_id and e.line = 1
-             where s.debit in ('bank', 'merchant_bank') and s.source_date between first_day and last_day
-               and (s.withdrawal_id is not null
-                    or (select f.is_posted_whole from tekil.payout p join tekil.settlement_file f using (file_id) where p.payout_id = s.payout_id))
-           ) x (currency, matched, posted)
-     group by x.currency
 $$;

@@ -48,17 +48,6 @@ select p.request_id, p.entries, (extract(epoch from p.summed_until) * 1000000)::
  where r.state = 'approved' and isfinite(p.summed_until);
 grant select on console.day_close_progress to tekil_support, tekil_auditor, tekil_admin;
 
--- The statements' matched lines of these days, and the bank postings for them. See tekil.bank_comparison.
-create function console.bank_comparison(first_day date, last_day date)
-    returns table (currency text, exponent int, matched_minor numeric, posted_minor numeric)
-    language sql stable security definer rows 2
-    set search_path = pg_catalog
-as $$
-    select b.currency, c.exponent::int, b.matched_minor, b.posted_minor
-      from tekil.bank_comparison(first_day, last_day) b join tekil.currency c on c.code = b.currency
-$$;
-grant execute on function console.bank_comparison to tekil_support, tekil_auditor, tekil_admin;
-
 -- The time zone of the ledger's open days. Day close, Reports and Insights all count days in it.
 create function console.business_zone() returns text
     language sql stable security definer

@@ -124,7 +124,9 @@ private Q_SLOTS:
                 shop.provider = providers[2];
                 posDay(shop, std::to_string(n), deposits);
             }
-            std::string statement = CardShop::kStatementHeader + shop.entryText(29'400, "RENT");
+            // Beside a payout of that amount it is passed over. At the weekend it would be suggested for one.
+            std::string statement = CardShop::kStatementHeader
+                                    + shop.entryText(shop.day.dayOfWeek() > 5 ? 29'500 : 29'400, "RENT");
             std::int64_t deposited = 0;
             for (const auto& [text, minor] : deposits[shop.day]) {
                 statement += shop.entryText(minor, text);
