@@ -569,6 +569,8 @@ CREATE TABLE case_booking (
     -- Positive where the provider held more than the ledger showed.
     amount_minor bigint NOT NULL,
     currency text NOT NULL,
+    -- The day on which the provider moved the money.
+    source_date date,
     CONSTRAINT case_booking_pkey PRIMARY KEY (provider_id, movement, sequence),
     CONSTRAINT case_booking_transaction_id_key UNIQUE (transaction_id),
     CONSTRAINT case_booking_case_id_fkey FOREIGN KEY (case_id) REFERENCES reconciliation_case(case_id),
@@ -1602,8 +1604,11 @@ CREATE TABLE ledger_transaction (
     operation_id uuid,
     description text,
     posted_by text NOT NULL,
+    -- An instant of its ledger day.
     posted_at timestamp with time zone NOT NULL,
     reversal_of uuid,
+    -- When it was written. Null: at posted_at, or by a release that kept no other time.
+    recorded_at timestamp with time zone,
     CONSTRAINT ledger_transaction_pkey PRIMARY KEY (transaction_id),
     CONSTRAINT ledger_transaction_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
     CONSTRAINT ledger_transaction_reversal_of_fkey FOREIGN KEY (reversal_of) REFERENCES ledger_transaction(transaction_id),
@@ -1625,6 +1630,14 @@ CREATE TABLE limit_measure (
     meaning text NOT NULL,
     CONSTRAINT limit_measure_pkey PRIMARY KEY (measure),
     CONSTRAINT limit_measure_unit CHECK (unit = ANY (ARRAY['whole_units'::text, 'hours'::text, 'seconds'::text, 'times'::text, 'per_second'::text, 'milliseconds'::text, 'milliseconds_per_second'::text, 'percent'::text, 'count'::text]))
+);
+
+-- The providers' bank texts that a deposit had when it was imported.
+CREATE TABLE marked_deposit (
+    line_id bigint NOT NULL,
+    bank_text text NOT NULL,
+    CONSTRAINT marked_deposit_pkey PRIMARY KEY (line_id, bank_text),
+    CONSTRAINT marked_deposit_line_id_fkey FOREIGN KEY (line_id) REFERENCES deposit_all(line_id) ON DELETE CASCADE
 );
 
 CREATE TABLE merchant (
@@ -2377,6 +2390,8 @@ CREATE TABLE provider (
     payment_methods text,
     -- With fewer than breaker_min_calls calls, so many different operations that fail in a row open it.
     breaker_failures integer NOT NULL DEFAULT 3,
+    -- The words that mark its deposits on bank statements.
+    bank_text text,
     CONSTRAINT provider_pkey PRIMARY KEY (provider_id),
     CONSTRAINT provider_name_key UNIQUE (name),
     CONSTRAINT provider_kind_fkey FOREIGN KEY (kind) REFERENCES provider_kind(kind),

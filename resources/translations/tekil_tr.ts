@@ -5254,6 +5254,18 @@
         <source>Closing. Entries summed: %1, up to %2.</source>
         <translation>Kapatılıyor. Toplanan kayıt: %1; ulaşılan an: %2.</translation>
     </message>
+    <message>
+        <source>Suggested deposit</source>
+        <translation>Önerilen hesap girişi</translation>
+    </message>
+    <message>
+        <source>Unmatched deposit</source>
+        <translation>Eşleşmeyen hesap girişi</translation>
+    </message>
+    <message>
+        <source>Missing statement</source>
+        <translation>Eksik ekstre</translation>
+    </message>
 </context>
 <context>
     <name>DeclineCodes</name>
@@ -7612,10 +7624,6 @@
         <translation>Alacak</translation>
     </message>
     <message>
-        <source>Select an account, or type its number.</source>
-        <translation>Bir hesap seçin veya numarasını yazın.</translation>
-    </message>
-    <message>
         <source>Enter a date such as 2026-03-05.</source>
         <translation>2026-03-05 gibi bir tarih girin.</translation>
     </message>
@@ -7624,8 +7632,12 @@
         <translation>Satır %1: %2 gibi bir borç veya alacak tutarı girin.</translation>
     </message>
     <message>
-        <source>Line %1: select an account, or type its number.</source>
-        <translation>Satır %1: bir hesap seçin veya numarasını yazın.</translation>
+        <source>Type a code, a number or a name, and select the account.</source>
+        <translation>Kod, numara veya ad yazıp hesabı seçin.</translation>
+    </message>
+    <message>
+        <source>Line %1: select an account from the list.</source>
+        <translation>Satır %1: listeden bir hesap seçin.</translation>
     </message>
 </context>
 <context>
@@ -13904,6 +13916,18 @@
         <source>Rows read in this pass</source>
         <translation>Bu turda okunan satır</translation>
     </message>
+    <message>
+        <source>Text on bank statements</source>
+        <translation>Banka ekstresindeki açıklama</translation>
+    </message>
+    <message>
+        <source>Such as STRIPE. In later statements, a deposit with this text is matched by its amount and day.</source>
+        <translation>Örneğin STRIPE. Sonraki ekstrelerde bu açıklamayı taşıyan giriş, tutarı ve günüyle eşleştirilir.</translation>
+    </message>
+    <message>
+        <source>Use up to 60 characters, with a word of at least three letters or digits.</source>
+        <translation>En fazla 60 karakter kullanın; en az üç harf veya rakamdan oluşan bir sözcük bulunmalıdır.</translation>
+    </message>
 </context>
 <context>
     <name>SetupForms</name>
@@ -14768,6 +14792,29 @@
     <message>
         <source>None</source>
         <translation>Yok</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::AccountPicker</name>
+    <message>
+        <source>Show accounts</source>
+        <translation>Hesapları göster</translation>
+    </message>
+    <message>
+        <source>Code, number or name</source>
+        <translation>Kod, numara veya ad</translation>
+    </message>
+    <message>
+        <source>Type a code, a number or a name, or press Down for the list.</source>
+        <translation>Kod, numara veya ad yazın ya da liste için Aşağı tuşuna basın.</translation>
+    </message>
+    <message>
+        <source>No account matches.</source>
+        <translation>Eşleşen hesap yok.</translation>
+    </message>
+    <message>
+        <source>No. %1</source>
+        <translation>No %1</translation>
     </message>
 </context>
 <context>
@@ -18121,6 +18168,91 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::days::BankView</name>
+    <message>
+        <source>Line</source>
+        <translation>Satır</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Statement</source>
+        <translation>Ekstre</translation>
+    </message>
+    <message>
+        <source>Posted</source>
+        <translation>Kaydedilen</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Fark</translation>
+    </message>
+    <message>
+        <source>Total in %1</source>
+        <comment>a currency</comment>
+        <translation>%1 toplamı</translation>
+    </message>
+    <message>
+        <source>Matched and posted</source>
+        <translation>Eşleşti ve kaydedildi</translation>
+    </message>
+    <message>
+        <source>Suggested for a payout</source>
+        <translation>Bir hakediş için önerildi</translation>
+    </message>
+    <message>
+        <source>Unmatched debit</source>
+        <translation>Eşleşmeyen hesap çıkışı</translation>
+    </message>
+    <message>
+        <source>Unmatched deposit</source>
+        <translation>Eşleşmeyen hesap girişi</translation>
+    </message>
+    <message>
+        <source>Top-up of a provider</source>
+        <translation>Sağlayıcıya bakiye yükleme</translation>
+    </message>
+    <message>
+        <source>Voided file</source>
+        <translation>İptal edilen dosya</translation>
+    </message>
+    <message>
+        <source>Journal entry</source>
+        <translation>Yevmiye fişi</translation>
+    </message>
+    <message>
+        <source>Posted for %1</source>
+        <comment>a date</comment>
+        <translation>%1 için kaydedildi</translation>
+    </message>
+    <message>
+        <source>Matched, not posted on this day</source>
+        <translation>Eşleşti, bu güne kaydedilmedi</translation>
+    </message>
+    <message>
+        <source>Bank reconciliation</source>
+        <translation>Banka mutabakatı</translation>
+    </message>
+    <message>
+        <source>This day has no statement lines and no bank postings.</source>
+        <translation>Bu günün ekstre satırı ve banka kaydı yok.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Yükleniyor…</translation>
+    </message>
+    <message>
+        <source>The lines explain the difference between the statements and the ledger. Deposits are positive.</source>
+        <translation>Satırlar, ekstreler ile defter arasındaki farkı açıklar. Hesap girişleri artıdır.</translation>
+    </message>
+    <message>
+        <source>The first 500 lines of each currency are shown.</source>
+        <translation>Her para biriminin ilk 500 satırı gösteriliyor.</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::days::DayDetail</name>
     <message>
         <source>This day is not in the list.</source>
@@ -18165,10 +18297,6 @@
     <message>
         <source>The checklist and the close include the open days since %1.</source>
         <translation>Kontrol listesi ve kapanış, %1 tarihinden beri açık olan günleri kapsar.</translation>
-    </message>
-    <message>
-        <source>Debit balances are positive, credit balances negative.</source>
-        <translation>Borç bakiyeleri artı, alacak bakiyeleri eksidir.</translation>
     </message>
     <message>
         <source>Carried by %1 at %2. %3</source>
@@ -18258,6 +18386,10 @@
         <source>The items were carried to the next day.</source>
         <translation>Kalemler sonraki güne devredildi.</translation>
     </message>
+    <message>
+        <source>Bank</source>
+        <translation>Banka</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::days::DaysPage</name>
@@ -18321,12 +18453,24 @@
         <translation>Mizan yüklenemedi.</translation>
     </message>
     <message>
-        <source>Matched bank lines</source>
-        <translation>Eşleşen banka hareketleri</translation>
+        <source>%1: debits equal credits</source>
+        <translation>%1: borç ve alacak eşit</translation>
     </message>
     <message>
-        <source>Posted for those lines</source>
-        <translation>Bu hareketlerin kayıtları</translation>
+        <source>%1: debits and credits differ</source>
+        <translation>%1: borç ve alacak farklı</translation>
+    </message>
+    <message>
+        <source>Account %1</source>
+        <translation>Hesap %1</translation>
+    </message>
+    <message>
+        <source>The Accounts page has the others.</source>
+        <translation>Diğerleri Hesaplar sayfasındadır.</translation>
+    </message>
+    <message>
+        <source>Debit balances are positive, credit balances negative. Double-click a row to open it.</source>
+        <translation>Borç bakiyeleri artı, alacak bakiyeleri eksidir. Açmak için satıra çift tıklayın.</translation>
     </message>
 </context>
 <context>
@@ -21972,8 +22116,8 @@
         <translation>Zararlar</translation>
     </message>
     <message>
-        <source>Account number</source>
-        <translation>Hesap numarası</translation>
+        <source>Account</source>
+        <translation>Hesap</translation>
     </message>
 </context>
 <context>

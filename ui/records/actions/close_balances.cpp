@@ -1,11 +1,8 @@
 #include "ui/records/actions/close_balances.h"
 
-#include "ui/toolkit/widgets/text/format.h"
-
 #include <QBoxLayout>
 
 #include <algorithm>
-#include <map>
 
 namespace tekil::ui::actions {
 
@@ -41,28 +38,17 @@ void CloseBalances::showEffect(const QJsonObject& effect, const QString& state)
 
 void CloseBalances::showTotals()
 {
-    struct Total {
-        std::int64_t debitMinor = 0, creditMinor = 0;
-        int exponent = 0;
-    };
     const RecordModel* model = m_balances->model();
-    std::map<QString, Total> totals;
-    for (int row = 0; row < model->rowCount(); ++row) {
-        if (!model->recordId(row).front().isDigit()) // bank lines beside the accounts, which have a code
-            continue;
-        const auto debit = model->raw(row, model->columnOf(u"debit"_s)).value<Amount>();
-        Total& total = totals[debit.currency];
-        total.debitMinor += debit.minor;
-        total.creditMinor += model->raw(row, model->columnOf(u"credit"_s)).value<Amount>().minor;
-        total.exponent = debit.exponent;
-    }
     QVector<Fact> facts;
-    for (const auto& [currency, total] : totals)
-        facts << Fact{tr("Total in %1", "a currency").arg(currency),
-                      tr("Debit %1, credit %2")
-                          .arg(formatter().amount(total.debitMinor, total.exponent),
-                               formatter().amount(total.creditMinor, total.exponent)),
-                      true};
+    for (int row = 0; row < model->rowCount(); ++row) {
+        if (model->rank(row) != RowRank::Heading)
+            continue;
+        const auto amount = [model, row](const QString& column) {
+            return model->data(model->index(row, model->columnOf(column)), Qt::DisplayRole).toString();
+        };
+        facts << Fact{tr("Total in %1", "a currency").arg(model->recordId(row)),
+                      tr("Debit %1, credit %2").arg(amount(u"debit"_s), amount(u"credit"_s)), true};
+    }
     m_title->setText(tr("Trial balance"));
     m_totals->setFacts(facts);
     m_balances->setFixedHeight(px(28) * (std::clamp(model->rowCount(), 3, 10) + 1) + px(8));

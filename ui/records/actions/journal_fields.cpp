@@ -2,7 +2,7 @@
 
 #include "core/base/currency.h"
 #include "sql_console.h"
-#include "ui/records/days/account_names.h"
+#include "ui/records/days/account_picker.h"
 #include "ui/records/days/business_day.h"
 #include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/widgets/inputs/day_field.h"
@@ -23,7 +23,8 @@ constexpr qsizetype kMostJournalLines = 20;
 class JournalFields : public RequestFields {
     Q_DECLARE_TR_FUNCTIONS(JournalFields)
 public:
-    JournalFields(Session* session, QJsonObject entry, const QString& voucher) : m_start(std::move(entry))
+    JournalFields(Session* session, QJsonObject entry, const QString& voucher)
+        : m_session(session), m_start(std::move(entry))
     {
         auto* head = new QHBoxLayout;
         for (FormRow* row : {m_voucherRow, m_dateRow, m_currencyRow})
@@ -41,7 +42,7 @@ public:
         m_grid->setColumnStretch(0, 1);
         for (int i = 0; i < m_titles.size(); ++i)
             m_grid->addWidget(m_titles.at(i), 0, i);
-        setMinimumWidth(px(440));
+        setMinimumWidth(px(480));
         setFocusProxy(m_voucher);
 
         m_voucher->setObjectName(u"voucher"_s);
@@ -57,9 +58,14 @@ public:
         connect(m_voucher, &QLineEdit::textChanged, this, &RequestFields::changed);
         connect(m_date, &QLineEdit::textChanged, this, &RequestFields::changed);
         connect(m_currency, &QComboBox::currentIndexChanged, this, &RequestFields::changed);
+        connect(m_currency, &QComboBox::currentTextChanged, this, [this](const QString& currency) {
+            for (const Line& line : std::as_const(m_lines))
+                line.account->setCurrency(currency);
+        });
         connect(m_add, &Button::clicked, this, [this] { addLine({}); });
-        session->ask(Lane::Inspector, {statement(sql::console::session::filterChoices)}, this,
-                     [this](const Answer& got) { fill(got.failed() ? Rows() : got.rows.front()); });
+        session->ask(Lane::Inspector, {statement(sql::console::ledger::mainCurrency)}, this, [this](const Answer& got) {
+            fill(got.failed() ? u"TRY"_s : got.rows.front().front().text("currency"));
+        });
     }
 
     QString objectId() const override { return m_voucher->text().trimmed(); }
@@ -68,7 +74,7 @@ public:
     {
         QJsonArray lines;
         for (const Line& line : m_lines) {
-            QJsonObject json = accountOf(line);
+            QJsonObject json = line.account->account();
             const std::optional<std::int64_t> minor = amountOf(line);
             if (!minor || (*minor != 0 && json.isEmpty()))
                 return std::nullopt;
@@ -101,39 +107,20 @@ public:
         }
         const QString wrong = problem();
         m_note->setNote(wrong.isEmpty() ? FieldNote::Kind::Plain : FieldNote::Kind::Wrong,
-                        wrong.isEmpty() ? tr("Select an account, or type its number.") : wrong);
+                        wrong.isEmpty() ? tr("Type a code, a number or a name, and select the account.") : wrong);
     }
 
 private:
     struct Line {
-        QComboBox* account;
+        AccountPicker* account;
         QLineEdit *debit, *credit;
     };
 
     int exponent() const { return m_currency->currentData().toInt(); }
 
-    // The rows of filter_choices.sql.
-    void fill(const Rows& names)
+    void fill(const QString& mainCurrency)
     {
-        QString currency = m_start[u"currency"].toString();
-        const auto offer = [this](const QString& purpose, const Row& owner) {
-            m_accounts.append({purposeName(purpose) + u' ' + owner.text(1),
-                               {{u"purpose"_s, purpose}, {owner.text(0), owner.text(1)}}});
-        };
-        for (const Row& name : names) {
-            if (name.text(0) == u"provider") {
-                offer(u"clearing"_s, name);
-                offer(u"reserve"_s, name);
-            } else if (name.text(0) == u"merchant") {
-                offer(u"collection"_s, name);
-            } else if (currency.isEmpty()) {
-                currency = name.text(1);
-            }
-        }
-        for (const QString& purpose : ownerlessPurposes())
-            m_accounts.append({purposeName(purpose), {{u"purpose"_s, purpose}}});
-        std::ranges::sort(m_accounts, {}, &std::pair<QString, QJsonObject>::first);
-        m_currency->setCurrentText(currency.isEmpty() ? u"TRY"_s : currency);
+        m_currency->setCurrentText(m_start[u"currency"].toString(mainCurrency));
         const QJsonArray lines = m_start[u"lines"].toArray();
         for (qsizetype i = 0; i < std::max<qsizetype>(lines.size(), 2); ++i)
             addLine(lines.at(i).toObject());
@@ -141,22 +128,13 @@ private:
 
     void addLine(QJsonObject start)
     {
-        const Line line{new QComboBox, new QLineEdit, new QLineEdit};
+        const Line line{new AccountPicker(m_session, AccountPicker::Scope::Journal), new QLineEdit, new QLineEdit};
         if (const qint64 minor = start.take(u"amountMinor").toInteger(); minor != 0)
             (minor < 0 ? line.debit : line.credit)
                 ->setText(typedAmount(std::abs(minor), exponent(), formatter().language()));
-        line.account->setEditable(true);
-        line.account->setInsertPolicy(QComboBox::NoInsert);
-        line.account->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-        QString chosen = start.value(u"accountId").toVariant().toString();
-        for (const auto& [name, account] : std::as_const(m_accounts)) {
-            line.account->addItem(name, account);
-            if (account == start || (chosen.isEmpty() && account[u"purpose"] == start.value(u"purpose")))
-                chosen = name;
-        }
-        line.account->setCurrentIndex(line.account->findText(chosen));
-        line.account->setCurrentText(chosen);
-        connect(line.account, &QComboBox::currentTextChanged, this, &RequestFields::changed);
+        line.account->setCurrency(m_currency->currentText());
+        line.account->choose(start);
+        connect(line.account, &AccountPicker::accountChanged, this, &RequestFields::changed);
         for (QLineEdit* amount : {line.debit, line.credit}) {
             amount->setFixedSize(px(104), px(28));
             amount->setAlignment(Qt::AlignRight);
@@ -170,14 +148,6 @@ private:
             setTabOrder(std::exchange(previous, field), field);
         }
         Q_EMIT changed();
-    }
-
-    static QJsonObject accountOf(const Line& line)
-    {
-        const QString typed = line.account->currentText().trimmed();
-        if (const qint64 number = typed.toLongLong(); number > 0)
-            return {{u"accountId"_s, number}};
-        return line.account->itemData(line.account->findText(typed)).toJsonObject();
     }
 
     // Credits are positive. Nothing if a field is no amount, or if both have one.
@@ -206,14 +176,14 @@ private:
                 return tr("Line %1: enter a debit or a credit, such as %2.")
                     .arg(i + 1)
                     .arg(typedAmount(48'500, exponent(), formatter().language()));
-            if (*minor != 0 && accountOf(m_lines.at(i)).isEmpty())
-                return tr("Line %1: select an account, or type its number.").arg(i + 1);
+            if (*minor != 0 && m_lines.at(i).account->account().isEmpty())
+                return tr("Line %1: select an account from the list.").arg(i + 1);
         }
         return {};
     }
 
+    Session* m_session;
     const QJsonObject m_start;
-    QVector<std::pair<QString, QJsonObject>> m_accounts;
     QVector<Line> m_lines;
     QLineEdit* m_voucher = new QLineEdit;
     DayField* m_date = new DayField;

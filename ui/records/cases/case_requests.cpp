@@ -94,7 +94,7 @@ void requestEnd(Session* session, const QString& act, const QString& objectId, c
     RequestSubject subject = actions::subjectOf(act, facts);
     if (act == u"move_suspense"_s && about.atRisk) {
         subject.amount = *about.atRisk;
-        subject.fields = [] { return new SuspenseFields; };
+        subject.fields = [session, currency = about.atRisk->currency] { return new SuspenseFields(session, currency); };
     }
     openForm(session, act, subject, over, then);
 }

@@ -5,14 +5,18 @@
 #include "ui/toolkit/widgets/inputs/form_dialog.h"
 
 class QComboBox;
-class QLineEdit;
+
+namespace tekil::ui {
+class AccountPicker;
+class Session;
+} // namespace tekil::ui
 
 namespace tekil::ui::reconciliation {
 
 class SuspenseFields : public actions::RequestFields {
     Q_OBJECT
 public:
-    SuspenseFields();
+    SuspenseFields(Session* session, const QString& currency);
 
     std::optional<QJsonObject> members() const override;
     void updateTexts() override;
@@ -21,7 +25,7 @@ private:
     bool isLoss() const;
 
     QComboBox* m_target;
-    QLineEdit* m_account;
+    AccountPicker* m_account;
     FormRow *m_targetRow, *m_accountRow;
 };
 

@@ -14,7 +14,6 @@ struct AccountClass {
     const char* purpose;
     const char* title;
     const char* name = nullptr; // within a sentence
-    bool isOwnerless = true;
 };
 
 constexpr auto kAccountClasses = std::to_array<AccountClass>({
@@ -24,15 +23,14 @@ constexpr auto kAccountClasses = std::to_array<AccountClass>({
     {"funding", QT_TRANSLATE_NOOP("AccountClass", "Funding"), QT_TRANSLATE_NOOP("AccountClass", "funding")},
     {"account_settlement", QT_TRANSLATE_NOOP("AccountClass", "Settled account payments"),
      QT_TRANSLATE_NOOP("AccountClass", "settled account payments")},
-    {"clearing", QT_TRANSLATE_NOOP("AccountClass", "Clearing"), QT_TRANSLATE_NOOP("AccountClass", "clearing"), false},
+    {"clearing", QT_TRANSLATE_NOOP("AccountClass", "Clearing"), QT_TRANSLATE_NOOP("AccountClass", "clearing")},
     {"reserve", QT_TRANSLATE_NOOP("AccountClass", "Provider reserves"),
-     QT_TRANSLATE_NOOP("AccountClass", "provider reserves"), false},
-    {"receivable", QT_TRANSLATE_NOOP("AccountClass", "Receivables"), QT_TRANSLATE_NOOP("AccountClass", "receivables"),
-     false},
-    {"general", QT_TRANSLATE_NOOP("AccountClass", "Customer accounts"), nullptr, false},
-    {"general", QT_TRANSLATE_NOOP("AccountClass", "Merchant accounts"), nullptr, false},
+     QT_TRANSLATE_NOOP("AccountClass", "provider reserves")},
+    {"receivable", QT_TRANSLATE_NOOP("AccountClass", "Receivables"), QT_TRANSLATE_NOOP("AccountClass", "receivables")},
+    {"general", QT_TRANSLATE_NOOP("AccountClass", "Customer accounts")},
+    {"general", QT_TRANSLATE_NOOP("AccountClass", "Merchant accounts")},
     {"collection", QT_TRANSLATE_NOOP("AccountClass", "Merchant collections"),
-     QT_TRANSLATE_NOOP("AccountClass", "collection"), false},
+     QT_TRANSLATE_NOOP("AccountClass", "collection")},
     {"other_traffic", QT_TRANSLATE_NOOP("AccountClass", "Other systems"),
      QT_TRANSLATE_NOOP("AccountClass", "other systems")},
     {"loans", QT_TRANSLATE_NOOP("AccountClass", "Provider loans"), QT_TRANSLATE_NOOP("AccountClass", "provider loans")},
@@ -95,13 +93,12 @@ QString collectionName(const QString& stored)
         .arg(stored.chopped(ending.size()));
 }
 
-QStringList ownerlessPurposes()
+QString accountTitlesJson()
 {
-    QStringList purposes;
+    QJsonObject titles;
     for (const AccountClass& one : kAccountClasses)
-        if (one.isOwnerless)
-            purposes << QString::fromLatin1(one.purpose);
-    return purposes;
+        titles[QLatin1StringView(one.title)] = QCoreApplication::translate("AccountClass", one.title);
+    return QString::fromUtf8(QJsonDocument(titles).toJson(QJsonDocument::Compact));
 }
 
 } // namespace tekil::ui

@@ -15,7 +15,7 @@ QString purposeTitle(const QString& purpose);
 QString accountTitle(const QString& stored);
 // Translates the owner's name of a merchant's collection account, "shop collection". Another name is returned as it is.
 QString collectionName(const QString& stored);
-// The system accounts that a journal entry names by their purpose alone.
-QStringList ownerlessPurposes();
+// The translation of every class's name, by the English one, as a JSON object.
+QString accountTitlesJson();
 
 } // namespace tekil::ui

@@ -1,5 +1,6 @@
 // The Disputes page, and the forms that record a dispute, empty suspense and void a file.
 #include "tests/support/test_main.h"
+#include "tests/support/ui_account_picker.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
@@ -121,7 +122,8 @@ private Q_SLOTS:
         QVERIFY(form);
         QVERIFY(!form->ownFields()->members()); // losses must be chosen
         form->amountField()->setText(u"20.00"_s);
-        form->ownFields()->findChild<QLineEdit*>()->setText(QString::fromStdString(account));
+        const QString number = QString::fromStdString(account);
+        pickAccount(form->ownFields()->findChild<AccountPicker*>(), number, u"No. "_s + number + u' ');
         submit(form, u"suspense-move"_s);
         QCOMPARE(m_console->sql(
                      "select string_agg(account_id || ' ' || amount_minor, '') from tekil.ledger_entry join "

@@ -1,8 +1,10 @@
 // A day from its checklist to its exports, in the console and with tekild.
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
+#include "tests/support/ui_account_picker.h"
 #include "tests/support/ui_screens.h"
 #include "tests/ui/pages/reports/export_fixture.h"
+#include "ui/pages/books/days/bank_view.h"
 #include "ui/pages/books/days/days_page.h"
 #include "ui/pages/inbox/approvals/approvals_page.h"
 #include "ui/records/actions/request_dialog.h"
@@ -65,6 +67,19 @@ class DayClosePageTest : public ConsoleTest {
         return QJsonDocument::fromJson(QByteArray::fromStdString(tekild(arguments).output))[member].toArray();
     }
 
+    // Each row's first cells, as an export has them.
+    static QStringList rowsOf(const RecordTable* table, int columns)
+    {
+        QStringList rows;
+        for (int row = 0; row < table->model()->rowCount(); ++row) {
+            QStringList cells;
+            for (int column = 0; column < columns; ++column)
+                cells << table->model()->machineText(row, column);
+            rows << cells.join(u'|');
+        }
+        return rows;
+    }
+
     std::string m_day;
     QString m_unknown;
     days::DayDetail* m_detail = nullptr;
@@ -78,8 +93,8 @@ private Q_SLOTS:
         QVERIFY(textsUnder(m_detail).contains(u"00:00, Europe/Istanbul"_s));
         QVERIFY(!button(u"close"_s)->isEnabled());
         QVERIFY(m_detail->balances()->isVisible());
-        QTRY_COMPARE(m_detail->balances()->model()->rowCount(), 3);
-        QCOMPARE(m_detail->balances()->model()->machineText(1, 2), u"1250.00"_s);
+        QTRY_COMPARE(m_detail->balances()->model()->rowCount(), 4);
+        QCOMPARE(m_detail->balances()->model()->machineText(2, 2), u"1250.00"_s);
         m_detail->tabs()->setCurrentIndex(1);
         QVERIFY(m_detail->items()->select(u"payment/"_s + m_unknown));
         carry(u"carry"_s, u"The bank answers tomorrow."_s);
@@ -111,7 +126,7 @@ private Q_SLOTS:
         approver->showPage(u"approvals"_s);
         const actions::RequestDetail* request = static_cast<actions::ApprovalsPage*>(approver->page())->detail();
         QTRY_VERIFY(request->record() && request->approveButton()->isEnabled());
-        QCOMPARE(request->findChild<days::TrialBalanceView*>()->model()->machineText(1, 2), u"1250.00"_s);
+        QCOMPARE(request->findChild<days::TrialBalanceView*>()->model()->machineText(2, 2), u"1250.00"_s);
         m_console->seed().approve("finance2", m_console->sql("select request_id from tekil.action_request"));
         // An execution that has no time left sums one slice.
         m_console->sql("select tekil.sum_days(request_id, object_id::date, 25000, '0') from tekil.action_request");
@@ -127,8 +142,8 @@ private Q_SLOTS:
         QVERIFY(!button(u"carry"_s)->isVisible());
         QCOMPARE(m_detail->items()->model()->rowCount(), 2);
         m_detail->tabs()->setCurrentIndex(0);
-        QTRY_COMPARE(m_detail->balances()->model()->rowCount(), 3);
-        QCOMPARE(m_detail->balances()->model()->machineText(1, 2), u"1250.00"_s);
+        QTRY_COMPARE(m_detail->balances()->model()->rowCount(), 4);
+        QCOMPARE(m_detail->balances()->model()->machineText(2, 2), u"1250.00"_s);
         shootScreens(*m_window, u"day-closed"_s);
         QVERIFY(tekild({"--from", m_day}, "verify").output.find("holds: limited to ledger transactions since " + m_day)
                 != std::string::npos);
@@ -173,9 +188,14 @@ private Q_SLOTS:
         QTRY_VERIFY(opening->isEnabled());
         opening->click();
         auto* form = openDialog<actions::RequestDialog>();
-        const auto amounts = [form] { return form->ownFields()->findChildren<QLineEdit*>(Qt::FindDirectChildrenOnly); };
+        const auto amounts = [form] {
+            QList<QLineEdit*> fields = form->ownFields()->findChildren<QLineEdit*>(Qt::FindDirectChildrenOnly);
+            fields.removeIf([](QLineEdit* field) { return qobject_cast<AccountPicker*>(field) != nullptr; });
+            return fields;
+        };
         QTRY_COMPARE(amounts().size(), 4);
         form->findChild<QLineEdit*>(u"voucher"_s)->setText(u"OB-1"_s);
+        pickAccount(form->findChild<AccountPicker*>(), u"clearing"_s, u"1200-"_s);
         amounts().at(0)->setText(u"485.00"_s);
         amounts().at(3)->setText(u"458.00"_s);
         QTRY_VERIFY(textsUnder(form).contains(u"Debits and credits are not equal."_s));
@@ -190,6 +210,66 @@ private Q_SLOTS:
         m_console->seed().approve("finance2", m_console->sql("select request_id from tekil.action_request"));
         QCOMPARE(m_console->seed().executeActions(), "executed");
         QCOMPARE(m_console->sql("select kind || ' ' || amount_minor from console.clearing_item"), "balance 48500");
+    }
+
+    void aJournalEntryNeverTakesACodeForAnAccountsNumber()
+    {
+        seedYesterday();
+        m_console->sql("insert into tekil.account (account_id, kind, purpose, owner_name, currency, normal_side) "
+                       "overriding system value values (1000, 'customer', 'general', 'C-1000', 'TRY', 'credit');"
+                       "select tekil.system_account('bank', 'EUR', null)");
+        openAs(u"finance1"_s);
+        Button* journal = static_cast<days::DaysPage*>(m_window->page())->acts()->button(u"entry"_s);
+        QTRY_VERIFY(journal->isEnabled());
+        journal->click();
+        auto* form = openDialog<actions::RequestDialog>();
+        QTRY_COMPARE(form->findChildren<AccountPicker*>().size(), 2);
+        QCOMPARE(form->ownFields()->findChild<QComboBox*>()->currentText(), u"TRY"_s);
+        auto* picker = form->findChild<AccountPicker*>();
+        QCOMPARE(offeredAccounts(picker, u"1000"_s), (QStringList{u"1000 · Bank"_s, u"2000 · No. 1000 · C-1000"_s}));
+        shootScreens(*picker->choices()->popup(), u"account-picker"_s);
+        QTest::keyClick(picker->choices()->popup(), Qt::Key_Return);
+        QVERIFY(picker->account().isEmpty());
+        pickAccount(picker, u"1000"_s, u"C-1000"_s);
+        QCOMPARE(picker->account(), (QJsonObject{{u"accountId"_s, 1000}}));
+        for (const auto& [code, purpose] :
+             {std::pair(u"1000"_s, "bank"), {u"2900"_s, "suspense"}, {u"6900"_s, "loss"}}) {
+            pickAccount(picker, code, code + u" · "_s);
+            QCOMPARE(picker->account(), (QJsonObject{{u"purpose"_s, QLatin1StringView(purpose)}}));
+        }
+        pickAccount(picker, u"bank"_s, u"1000"_s);
+        form->ownFields()->findChild<QComboBox*>()->setCurrentText(u"EUR"_s);
+        QTRY_VERIFY(picker->number() > 0);
+        form->reject();
+    }
+
+    void theTrialBalanceHasTotalsAndOpensDownToAccounts()
+    {
+        m_console->sql("select tekil.post_transfer(gen_random_uuid(), 'transfer', tekil.system_account('opening', "
+                       "'EUR', null), tekil.system_account('bank', 'EUR', null), 700, 'test')");
+        seedYesterday();
+        openAs(u"finance1"_s);
+        RecordTable* balances = m_detail->balances();
+        QTRY_COMPARE(balances->model()->rowCount(), 7);
+        const QStringList rows = rowsOf(balances, 4);
+        QVERIFY2(rows.first().contains(QRegularExpression(uR"(^TRY: debits equal credits\|\|([0-9.]+)\|\1$)"_s)),
+                 qPrintable(rows.first()));
+        QCOMPARE(rows.at(4), u"EUR: debits equal credits||7.00|7.00"_s);
+        Q_EMIT balances->activated(u"2200 TRY"_s);
+        QTRY_COMPARE(balances->model()->rowCount(), 8);
+        const QString account = QString::fromStdString(m_console->sql(
+            "select account_id from tekil.account where purpose = 'collection' and available_minor > 0"));
+        QVERIFY(rowsOf(balances, 5).at(4).startsWith(u"Account "_s + account));
+        QVERIFY(rowsOf(balances, 5).at(4).endsWith(u"|0.00|0.00|1250.00|-1250.00"_s));
+        shootScreens(*m_window, u"day-trial-balance"_s);
+
+        m_detail->tabs()->setCurrentIndex(2);
+        const auto* bank = m_detail->findChild<days::BankView*>();
+        QTRY_COMPARE(bank->model()->rowCount(), 2);
+        QCOMPARE(rowsOf(bank, 5).first(), u"Total in EUR||0.00|-7.00|7.00"_s);
+        shootScreens(*m_window, u"day-bank"_s);
+        Q_EMIT balances->activated(u"account/"_s + account);
+        QTRY_COMPARE(m_window->page()->id(), u"accounts"_s);
     }
 
     void everyAccountClassHasATurkishName()

@@ -1,6 +1,7 @@
 #include "ui/pages/books/days/day_detail.h"
 
 #include "sql_console.h"
+#include "ui/pages/books/days/bank_view.h"
 #include "ui/pages/books/days/day_export.h"
 #include "ui/pages/books/days/day_tables.h"
 #include "ui/pages/books/days/range_export.h"
@@ -25,7 +26,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr int kChecklistTab = 1; // after the trial balance
+constexpr int kBalancesTab = 0, kChecklistTab = 1, kBankTab = 2;
 
 // The fields of record.sql.
 enum DayField : std::uint8_t {
@@ -61,7 +62,7 @@ DayDetail::DayDetail(Session* session)
       m_period(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_summary(new Label({}, Face::Body)),
       m_itemNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_tabs(new CountTabs),
       m_itemModel(new SnapshotModel(itemColumns, this)), m_items(new RecordTable(tr("Checklist"))),
-      m_balances(new TrialBalanceView(session)), m_acts(new ActionBar)
+      m_balances(new TrialBalanceView(session)), m_bank(new BankView), m_acts(new ActionBar)
 {
     auto* head = new QVBoxLayout;
     head->setContentsMargins(px(16), px(12), px(16), px(8));
@@ -75,6 +76,7 @@ DayDetail::DayDetail(Session* session)
     m_itemNote->setContentsMargins(px(16), px(6), px(16), px(6));
     m_tabs->add(tr("Trial balance"));
     m_tabs->add({});
+    m_tabs->add(tr("Bank"));
     m_items->setModel(m_itemModel);
     for (const auto& [action, text] :
          {std::pair(u"item"_s, tr("Open item")), std::pair(u"carry"_s, tr("Carry…")),
@@ -87,9 +89,17 @@ DayDetail::DayDetail(Session* session)
     body()->addWidget(m_tabs);
     body()->addWidget(m_items, 1);
     body()->addWidget(m_balances, 1);
+    body()->addWidget(m_bank, 1);
     body()->addWidget(m_itemNote);
     body()->addWidget(m_acts);
     connect(m_tabs, &QTabBar::currentChanged, this, &DayDetail::showTab);
+    connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
+        if (tab == kBankTab)
+            readNow();
+    });
+    connect(m_bank, &BankView::recordWanted, this, &DayDetail::recordWanted);
+    connect(m_balances, &TrialBalanceView::accountWanted, this,
+            [this](const QString& number) { Q_EMIT recordWanted(u"accounts"_s, number); });
     connect(m_items, &RecordTable::selectionChanged, this, &DayDetail::showTab);
     connect(m_items, &RecordTable::activated, this, &DayDetail::openItem);
     connect(m_acts, &ActionBar::triggered, this, &DayDetail::trigger);
@@ -132,7 +142,10 @@ void DayDetail::tick()
 QVector<Query> DayDetail::queries() const
 {
     const QVector<std::pair<QString, QVariant>> day{{u":day"_s, recordId()}};
-    return {statement(sql::console::days::record, day), statement(sql::console::days::items, day)};
+    QVector<Query> wanted{statement(sql::console::days::record, day), statement(sql::console::days::items, day)};
+    if (m_tabs->currentIndex() == kBankTab)
+        wanted << statement(sql::console::days::bank, day);
+    return wanted;
 }
 
 void DayDetail::received(const Answer& got)
@@ -154,6 +167,7 @@ void DayDetail::received(const Answer& got)
     for (const Row& row : std::as_const(m_rows))
         items << itemRecord(row);
     m_itemModel->setRecords(items);
+    m_bank->showLines(got.rows.size() > 2 ? std::optional(got.rows.at(2)) : std::nullopt);
     m_balances->showDays(m_day, m_day, m_status + m_zone);
 
     const bool isClosed = m_status == u"closed"_s;
@@ -193,7 +207,8 @@ QString DayDetail::summaryOf(const Row& day) const
 void DayDetail::showTab()
 {
     m_items->setVisible(m_tabs->currentIndex() == kChecklistTab);
-    m_balances->setVisible(m_tabs->currentIndex() != kChecklistTab);
+    m_balances->setVisible(m_tabs->currentIndex() == kBalancesTab);
+    m_bank->setVisible(m_tabs->currentIndex() == kBankTab);
     showItemNote();
     updateActions();
 }
@@ -209,8 +224,10 @@ void DayDetail::showItemNote()
     const QStringList selected = m_items->selectedIds();
     const Row* item = selected.size() == 1 ? itemOf(selected.front()) : nullptr;
     QString text;
-    if (m_tabs->currentIndex() != kChecklistTab)
-        text = tr("Debit balances are positive, credit balances negative.")
+    if (m_tabs->currentIndex() == kBankTab)
+        text = m_bank->note();
+    else if (m_tabs->currentIndex() == kBalancesTab)
+        text = TrialBalanceView::note()
                + (m_status == u"running"_s ? QString(u' ' + tr("The figures are as of when you opened this day."))
                                            : QString());
     else if (item && !item->isNull(ItemCarriedBy))
@@ -274,8 +291,12 @@ void DayDetail::openItem(const QString& id)
     if (!item)
         return;
     const QString kind = item->text(ItemKind);
-    if (kind == u"missing_file"_s)
+    if (kind == u"missing_file"_s || kind == u"missing_statement"_s)
         Q_EMIT listWanted(u"reconciliation"_s, {});
+    else if (kind == u"suggested_deposit"_s)
+        Q_EMIT recordWanted(u"inbox"_s, u"suggestion/"_s + item->text(ItemObject));
+    else if (kind == u"unmatched_deposit"_s)
+        Q_EMIT recordWanted(u"reconciliation"_s, item->text(ItemObject));
     else if (kind == u"clearing"_s || kind == u"bank_difference"_s)
         Q_EMIT listWanted(u"clearing"_s, {});
     else if (kind == u"unknown_withdrawal"_s)

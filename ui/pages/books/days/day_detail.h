@@ -1,4 +1,5 @@
-// One day: its trial balance; its checklist while it is open; its carried items and exports once it is closed.
+// One day: its trial balance and bank reconciliation; its checklist while it is open; its carried items and exports
+// once it is closed.
 #pragma once
 
 #include "ui/records/days/trial_balance_view.h"
@@ -14,6 +15,8 @@ class SnapshotModel;
 } // namespace tekil::ui
 
 namespace tekil::ui::days {
+
+class BankView;
 
 class DayDetail : public RecordInspector {
     Q_OBJECT
@@ -58,6 +61,7 @@ private:
     SnapshotModel* m_itemModel;
     RecordTable* m_items;
     TrialBalanceView* m_balances;
+    BankView* m_bank;
     ActionBar* m_acts;
 };
 

@@ -35,7 +35,7 @@ QString itemSubject(const Row& row)
     QStringList parts{detail, row.text(ItemProvider)};
     if (row.text(ItemId).startsWith(u"case/"_s))
         parts.front() = cases::caseWords(detail).name;
-    else if (kind == u"missing_file"_s)
+    else if (kind.startsWith(u"missing_"_s) || kind.endsWith(u"_deposit"_s))
         parts.front() = actions::dayText(detail);
     parts.removeAll(QString());
     return parts.join(u" · "_s);

@@ -8,6 +8,7 @@ namespace tekil::ui {
 struct SnapshotRecord {
     QString id;
     QVariantList cells; // one raw value for each column
+    RowRank rank = RowRank::Plain;
 };
 
 class SnapshotModel : public RecordModel {
@@ -23,6 +24,7 @@ public:
     const QVector<Column>& columns() const override { return m_columns; }
     QString recordId(int row) const override { return m_records.at(row).id; }
     QVariant raw(int row, int column) const override { return m_records.at(row).cells.at(column); }
+    RowRank rank(int row) const override { return m_records.at(row).rank; }
     int rowCount(const QModelIndex& parent = {}) const override;
     RecordStatus status() const override;
 
