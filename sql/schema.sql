@@ -1067,7 +1067,7 @@ CREATE TABLE desk_take (
     at timestamp with time zone NOT NULL,
     CONSTRAINT desk_take_pkey PRIMARY KEY (kind, object_id),
     CONSTRAINT desk_take_operator_id_fkey FOREIGN KEY (operator_id) REFERENCES operator(operator_id),
-    CONSTRAINT desk_take_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text, 'dispute'::text, 'case'::text, 'request'::text, 'payout'::text, 'file'::text, 'suggestion'::text, 'message'::text, 'failed_refund'::text, 'referral'::text])) NOT VALID,
+    CONSTRAINT desk_take_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text, 'dispute'::text, 'case'::text, 'request'::text, 'payout'::text, 'file'::text, 'suggestion'::text, 'message'::text, 'failed_refund'::text, 'referral'::text, 'layout'::text])) NOT VALID,
     CONSTRAINT desk_take_object_id_check CHECK (length(object_id) >= 1 AND length(object_id) <= 200)
 );
 CREATE INDEX desk_take_operator ON desk_take USING btree (operator_id);
@@ -1563,6 +1563,20 @@ CREATE TABLE late_inquiry (
     CONSTRAINT late_inquiry_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
 ) WITH (fillfactor=50);
 CREATE INDEX late_inquiry_due ON late_inquiry USING btree (due_at);
+
+CREATE TABLE layout_question (
+    file_id bigint NOT NULL,
+    question text NOT NULL,
+    provider_id bigint NOT NULL,
+    profile text NOT NULL,
+    why text NOT NULL,
+    reason jsonb,
+    confirmed_by text,
+    confirmed_at timestamp with time zone,
+    CONSTRAINT layout_question_pkey PRIMARY KEY (file_id, question),
+    CONSTRAINT layout_question_check CHECK ((confirmed_by IS NULL) = (confirmed_at IS NULL))
+);
+CREATE INDEX layout_question_provider ON layout_question USING btree (provider_id, profile, question);
 
 CREATE TABLE ledger_calendar (
     only_row boolean NOT NULL DEFAULT true,
@@ -2968,6 +2982,7 @@ CREATE TABLE settlement_file_all (
     is_posted_whole boolean NOT NULL DEFAULT true,
     -- Of the pass that cleared_line continues. Null between passes.
     posted_lines bigint,
+    is_layout_checked boolean,
     CONSTRAINT settlement_file_pkey PRIMARY KEY (file_id),
     CONSTRAINT settlement_file_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
     CONSTRAINT settlement_file_channel_check CHECK (channel = ANY (ARRAY['folder'::text, 'provider'::text, 'command'::text, 'hand'::text])),

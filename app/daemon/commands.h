@@ -92,6 +92,7 @@ struct SettlementOptions {
     std::string file, profile, provider, sheet;
     bool preview = false;
     bool hold = false; // what follows for payments waits for two people
+    bool confirmsLayout = false;
 };
 // Imports a settlement file and applies what follows, or tells what both would do.
 int importSettlement(const TargetOptions& target, const SettlementOptions& options, bool json);

@@ -159,6 +159,8 @@ void addSettlement(CLI::App& app, Options& options, Command& chosen)
     import->add_option("--sheet", o.sheet, "The workbook's sheet to import, if several fit");
     import->add_flag("--preview", o.preview, "Dry run: imports the file, prints the results and rolls back");
     import->add_flag("--hold", o.hold, "Holds the file's effects on payments for maker-checker approval");
+    import->add_flag("--confirm-layout", o.confirmsLayout,
+                     "Accepts an ambiguous table as it is read, and the provider's later files of that layout");
     import->callback([&options, &chosen] {
         chosen = [&options] { return importSettlement(options.target, options.settlement, options.json); };
     });

@@ -93,6 +93,8 @@ void tell(const FileReport& report)
                             ? ""
                             : (": declared " + finding.declared + ", computed " + finding.computed).c_str());
     printNotes(report);
+    for (const LayoutQuestion& question : report.questions)
+        std::printf("  question: %s\n", question.what.text.c_str());
     for (const RejectedRecord& reject : report.firstRejects)
         std::printf("  line %lld rejected: %s\n", static_cast<long long>(reject.physicalLine), reject.why.text.c_str());
     if (const auto more = report.rejected - static_cast<std::int64_t>(report.firstRejects.size()); more > 0)
@@ -145,9 +147,10 @@ void tell(const ImportReport& report, bool preview)
     if (report.state == ImportState::KnownContent) {
         std::printf("the same content was imported before, as file %lld (%s); %s\n",
                     static_cast<long long>(report.fileId), report.known.c_str(),
-                    report.released        ? "its held effects are applied"
-                    : report.confirmed > 0 ? "its unconfirmed rows count as evidence now"
-                                           : "nothing changed");
+                    report.released                      ? "its held effects are applied"
+                    : report.confirmed > 0               ? "its unconfirmed rows count as evidence now"
+                    : report.confirmedLayout && !preview ? "its layout is confirmed"
+                                                         : "nothing changed");
         return;
     }
     if (report.state == ImportState::Quarantined)
@@ -170,6 +173,8 @@ void tell(const ImportReport& report, bool preview)
                     static_cast<long long>(report.lacking));
     if (!report.why.empty())
         std::printf("approval required: %s\n", report.why.c_str());
+    else if (report.waitsForLayout)
+        std::printf("approval required: the file is held until it is approved, or imported with --confirm-layout\n");
 }
 
 // Reads, maps and proves without a database.
@@ -211,7 +216,8 @@ int import(db::Connection& connection, int fd, const Profile* profile, const Set
                                     .hold = options.hold,
                                     .preview = options.preview,
                                     .goesOn = progressLog(),
-                                    .sheet = options.sheet});
+                                    .sheet = options.sheet,
+                                    .confirmsLayout = options.confirmsLayout});
     if (!report)
         return fail(Error{report.error().code, options.file + ": " + report.error().detail});
     std::map<std::string, std::int64_t> applied = report->consequences;
@@ -240,7 +246,8 @@ int import(db::Connection& connection, int fd, const Profile* profile, const Set
                             file.c_str());
     }
     if (report->state == ImportState::Quarantined)
-        return fail(Error{ErrorCode::Refused, options.file + ": quarantined, no line was applied: " + report->why});
+        return fail(Error{ErrorCode::Refused, options.file + ": quarantined, no line was applied: " + report->why
+                                                  + (report->file.questions.empty() ? "" : " with --confirm-layout")});
     return 0;
 }
 

@@ -1977,6 +1977,32 @@
         <source>Approve funding of %1</source>
         <translation>%1 bakiye yüklemeyi onayla</translation>
     </message>
+    <message>
+        <source>Confirm file layout</source>
+        <translation>Dosya düzenini teyit etme</translation>
+    </message>
+    <message>
+        <source>Read later files like %1 in the same way, without asking.</source>
+        <comment>a file</comment>
+        <translation>%1 gibi sonraki dosyaları sormadan aynı şekilde oku.</translation>
+    </message>
+    <message>
+        <source>confirming the layout of %1</source>
+        <comment>a file</comment>
+        <translation>%1 dosyasının düzen teyidi</translation>
+    </message>
+    <message>
+        <source>Approve the layout</source>
+        <translation>Düzeni onayla</translation>
+    </message>
+    <message>
+        <source>Request to confirm a layout</source>
+        <translation>Düzen teyidi talep et</translation>
+    </message>
+    <message>
+        <source>%1 from %2. Confirm only if nothing below changes the money. Otherwise upload the file and map its columns.</source>
+        <translation>%1 (%2). Yalnızca aşağıdakilerin hiçbiri parayı etkilemiyorsa teyit edin. Aksi halde dosyayı yükleyip sütunlarını eşleyin.</translation>
+    </message>
 </context>
 <context>
     <name>ActionWords</name>
@@ -3632,6 +3658,10 @@
     <message>
         <source>%1 got no outcome for a request: %2</source>
         <translation>%1 bir talebin sonucunu alamadı: %2</translation>
+    </message>
+    <message>
+        <source>%1 confirmed the layout of the file %2</source>
+        <translation>%1 dosya düzenini teyit etti: %2</translation>
     </message>
 </context>
 <context>
@@ -6174,6 +6204,22 @@
         <source>Changes to invoices, cases, held money and webhooks cannot be listed now.</source>
         <translation>Fatura, vaka, tutulan para ve webhook değişiklikleri şu anda listelenemiyor.</translation>
     </message>
+    <message>
+        <source>File layout</source>
+        <translation>Dosya düzeni</translation>
+    </message>
+    <message>
+        <source>not confirmed</source>
+        <translation>teyit edilmedi</translation>
+    </message>
+    <message>
+        <source>confirmed</source>
+        <translation>teyit edildi</translation>
+    </message>
+    <message>
+        <source>Approval confirms this for later files too. %1</source>
+        <translation>Onay, bunu sonraki dosyalar için de teyit eder. %1</translation>
+    </message>
 </context>
 <context>
     <name>EngineTables</name>
@@ -7381,6 +7427,10 @@
         <source>From support</source>
         <translation>Destekten</translation>
     </message>
+    <message>
+        <source>File layout</source>
+        <translation>Dosya düzeni</translation>
+    </message>
 </context>
 <context>
     <name>InsightBreakdown</name>
@@ -7990,6 +8040,10 @@
         <source>Returned withdrawal</source>
         <translation>Geri dönen para çekme</translation>
     </message>
+    <message>
+        <source>Other text</source>
+        <translation>Diğer metin</translation>
+    </message>
 </context>
 <context>
     <name>MappingRules</name>
@@ -8056,6 +8110,14 @@
     <message>
         <source>The amounts fit more than one format. Choose one.</source>
         <translation>Tutarlar birden çok biçime uyuyor. Birini seçin.</translation>
+    </message>
+    <message>
+        <source>Choose whether a provider or a bank wrote this file.</source>
+        <translation>Dosyanın sağlayıcıdan mı bankadan mı geldiğini seçin.</translation>
+    </message>
+    <message>
+        <source>Choose what the difference between amount and net amount is.</source>
+        <translation>Tutar ile net tutar arasındaki farkın ne olduğunu seçin.</translation>
     </message>
 </context>
 <context>
@@ -8592,6 +8654,10 @@
     <message>
         <source>Resend</source>
         <translation>Yeniden gönder</translation>
+    </message>
+    <message>
+        <source>Confirm or map its layout</source>
+        <translation>Düzeni teyit edin veya eşleyin</translation>
     </message>
 </context>
 <context>
@@ -10390,6 +10456,10 @@
         <source>Later</source>
         <translation>Daha sonra</translation>
     </message>
+    <message>
+        <source>File layout is not confirmed</source>
+        <translation>Dosya düzeni teyit edilmedi</translation>
+    </message>
 </context>
 <context>
     <name>ProfileWords</name>
@@ -11410,10 +11480,6 @@
         <translation>Bilinmeyen sütun, okunmadı: %1</translation>
     </message>
     <message>
-        <source>column %1 is not in the profile and may carry the %2 (value %3); map it or ignore it</source>
-        <translation>%1 sütunu profilde yok ve %2 bilgisi içeriyor olabilir (değer: %3); sütunu eşleyin veya yok sayın</translation>
-    </message>
-    <message>
         <source>preamble value %1 may carry the %2; map it or ignore it</source>
         <translation>Başlığın üstündeki %1 değeri %2 bilgisi içeriyor olabilir; eşleyin veya yok sayın</translation>
     </message>
@@ -11912,6 +11978,50 @@
     <message>
         <source>several fields are on one line; export the file with ordinary line ends</source>
         <translation>Birden fazla alan aynı satırda; dosyayı normal satır sonlarıyla dışa aktarın</translation>
+    </message>
+    <message>
+        <source>column %1 has an amount or a rate that is not read (%2)</source>
+        <translation>%1 sütununda okunmayan bir tutar veya oran var (%2)</translation>
+    </message>
+    <message>
+        <source>column %1 has a date that is not read (%2)</source>
+        <translation>%1 sütununda okunmayan bir tarih var (%2)</translation>
+    </message>
+    <message>
+        <source>column %1 has a value that is not in the profile (%2)</source>
+        <translation>%1 sütununda profilde olmayan bir değer var (%2)</translation>
+    </message>
+    <message>
+        <source>column %1 has a value that contradicts how the row is read (%2)</source>
+        <translation>%1 sütununda satırın okunuşuyla çelişen bir değer var (%2)</translation>
+    </message>
+    <message>
+        <source>column %1 is read as an amount (%2), although the profile spells its name differently</source>
+        <translation>%1 sütunu tutar olarak okunuyor (%2), ancak adı profilde farklı yazılmış</translation>
+    </message>
+    <message>
+        <source>the sales have no reference or fee, so with column %1 this may be a bank statement</source>
+        <translation>satışların referansı ve komisyonu yok; %1 sütunuyla bu dosya bir banka ekstresi olabilir</translation>
+    </message>
+    <message>
+        <source>gross less net (%1) is read as a fee, although no column says what it is</source>
+        <translation>brüt ile net arasındaki fark (%1) komisyon olarak okunuyor, ancak ne olduğunu belirten bir sütun yok</translation>
+    </message>
+    <message>
+        <source>%1; map the columns, or confirm the layout</source>
+        <translation>%1; sütunları eşleyin veya düzeni teyit edin</translation>
+    </message>
+    <message>
+        <source>%1 (open questions: %2)</source>
+        <translation>%1 (açık soru sayısı: %2)</translation>
+    </message>
+    <message>
+        <source>layout not confirmed: %1</source>
+        <translation>düzen teyit edilmedi: %1</translation>
+    </message>
+    <message>
+        <source>layout confirmed: %1</source>
+        <translation>düzen teyit edildi: %1</translation>
     </message>
 </context>
 <context>
@@ -21133,6 +21243,14 @@
         <source>Its payouts are posted after that.</source>
         <translation>Hakedişleri bundan sonra işlenir.</translation>
     </message>
+    <message>
+        <source>Confirm layout…</source>
+        <translation>Düzeni teyit et…</translation>
+    </message>
+    <message>
+        <source>Its layout is not confirmed.</source>
+        <translation>Dosyanın düzeni teyit edilmedi.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::FilesPanel</name>
@@ -21286,6 +21404,10 @@
     <message>
         <source>Not a workbook</source>
         <translation>Çalışma kitabı değil</translation>
+    </message>
+    <message>
+        <source>Amount less net amount</source>
+        <translation>Tutar ile net tutar farkı</translation>
     </message>
 </context>
 <context>

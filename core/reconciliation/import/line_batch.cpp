@@ -38,11 +38,13 @@ std::pair<std::optional<Money>, bool> amountOf(const SettlementLine& line)
 }
 
 // References and facts that few lines have; null where there is none.
-std::optional<std::string> otherReferences(const SettlementLine& line)
+std::optional<std::string> otherReferences(const SettlementLine& line, bool isSettlement)
 {
     const References& refs = line.refs;
     const std::string reserve = line.reserveMinor == 0 ? std::string() : std::to_string(line.reserveMinor);
     const std::string remainder = line.itemRemainder ? std::to_string(*line.itemRemainder) : std::string();
+    // A settlement's lines are summed by their value date, which this stands in for.
+    const std::string paysOn = isSettlement && line.valueDate.empty() && !refs.payout.empty() ? line.payoutDate : "";
     JsonWriter json;
     bool any = false;
     for (const auto& [name, text] : {std::pair{"modification", &refs.modification},
@@ -60,7 +62,8 @@ std::optional<std::string> otherReferences(const SettlementLine& line)
                                      {"trace", &refs.trace},
                                      {"itemRemainder", &remainder},
                                      {"reserveMinor", &reserve},
-                                     {"reserveUntil", &line.reserveUntil}})
+                                     {"reserveUntil", &line.reserveUntil},
+                                     {"paysOn", &paysOn}})
         if (!text->empty()) {
             json.member(name, storable(*text));
             any = true;
@@ -91,7 +94,7 @@ std::optional<std::string> extrasOf(const SettlementLine& line, const LineIdenti
 
 } // namespace
 
-void LineBatch::add(const SettlementLine& line, const LineIdentity& identity)
+void LineBatch::add(const SettlementLine& line, const LineIdentity& identity, ReportKind kind)
 {
     const References& refs = line.refs;
     const auto [amount, isComputed] = amountOf(line);
@@ -122,7 +125,7 @@ void LineBatch::add(const SettlementLine& line, const LineIdentity& identity)
     m_merchantRefs.push_back(given(refs.merchant));
     m_providerRefs.push_back(given(refs.provider));
     m_originalRefs.push_back(given(refs.original));
-    m_otherRefs.push_back(otherReferences(line));
+    m_otherRefs.push_back(otherReferences(line, kind == ReportKind::Settlement));
     const bool inParts = line.instalments > 0;
     m_instalment.push_back(inParts ? std::optional<std::int64_t>(line.instalment) : std::nullopt);
     m_instalments.push_back(inParts ? std::optional<std::int64_t>(line.instalments) : std::nullopt);

@@ -17,7 +17,7 @@ public:
     // unreadColumn: as FileReport::unreadColumn.
     explicit LineBatch(std::string unreadColumn = {}) : m_unreadColumn(std::move(unreadColumn)) {}
 
-    void add(const SettlementLine& line, const LineIdentity& identity);
+    void add(const SettlementLine& line, const LineIdentity& identity, ReportKind kind);
     std::size_t size() const { return m_keys.size(); }
     // What the statement settlement.add_lines takes; the batch is empty afterwards.
     db::Params take(std::int64_t fileId, std::int64_t providerId);

@@ -159,6 +159,9 @@ std::string reportJson(const FileReport& report)
         json.member("sheet", shown(report.sheet)).raw("sheets", listJson(report.sheets, textJson));
     if (!report.unknownColumns.empty())
         json.raw("unknownColumns", listJson(report.unknownColumns, textJson));
+    if (!report.questions.empty())
+        json.raw("questions", listJson(report.questions,
+                                       [](const LayoutQuestion& question) { return textJson(question.what.text); }));
     json.number("fileBytes", report.fileBytes)
         .number("contentBytes", report.contentBytes)
         .member("fileSha256", hex(report.fileSha256))

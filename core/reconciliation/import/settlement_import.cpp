@@ -4,6 +4,7 @@
 #include "core/db/timeouts.h"
 #include "core/reconciliation/import/converted_rows.h"
 #include "core/reconciliation/import/import_transaction.h"
+#include "core/reconciliation/import/layout_review.h"
 #include "core/reconciliation/import/line_batch.h"
 #include "core/reconciliation/import/profile_store.h"
 #include "core/reconciliation/import/row_confirmation.h"
@@ -40,7 +41,15 @@ struct Provider {
     std::string name;
     bool isTrusted = false;
     std::optional<std::string> zone, cutOff; // of its days; none: as the profile says
+    Zone ledgerZone;
 };
+
+// A time whose zone the file does not state is read in the ledger's, so that its row falls on the day that it prints.
+void placeInLedgerZone(SettlementLine& line, const Zone& ledgerZone)
+{
+    if (line.localTime)
+        line.eventUs = ledgerZone.toUtcUs(*line.localTime);
+}
 
 // Of a profile that a person wrote; none of any other.
 std::optional<std::int64_t> writtenVersion(const FileReport& file)
@@ -70,7 +79,10 @@ Result<Provider> providerOf(db::Connection& connection, const ImportOptions& opt
     if (rows->count() == 1) {
         if (rows->boolean(0, 5))
             return failure(ErrorCode::Refused, reason("provider_mismatch", rows->text(0, 1)));
-        Provider provider{rows->int64(0, 0), std::string(rows->text(0, 1)), rows->boolean(0, 2), {}, {}};
+        const auto ledgerZone = Zone::fromName(std::string(rows->text(0, 6)));
+        if (!ledgerZone)
+            return ledgerZone.error();
+        Provider provider{rows->int64(0, 0), std::string(rows->text(0, 1)), rows->boolean(0, 2), {}, {}, *ledgerZone};
         if (!rows->isNull(0, 3)) {
             provider.zone = std::string(rows->text(0, 3));
             provider.cutOff = std::string(rows->text(0, 4));
@@ -98,9 +110,9 @@ Result<void> analyze(ImportTransaction& steps, const FileReport& file)
 // Takes the lines of the second reading into the database, a batch in each step. After an error it stores nothing.
 class Storing : public LineSink {
 public:
-    Storing(ImportTransaction& steps, std::size_t stepLines, ImportReport& report, std::int64_t providerId,
+    Storing(ImportTransaction& steps, std::size_t stepLines, ImportReport& report, const Provider& provider,
             const Profile& profile, const Schema27Lines& earlier)
-        : m_steps(steps), m_stepLines(stepLines), m_report(report), m_providerId(providerId), m_earlier(earlier),
+        : m_steps(steps), m_stepLines(stepLines), m_report(report), m_provider(provider), m_earlier(earlier),
           m_identities(profile, report.file.lines), m_dialect(report.file.dialect), m_batch(report.file.unreadColumn)
     {
     }
@@ -119,8 +131,9 @@ public:
             line.state = MoneyState::Pending;
         m_converted.add(line);
         const LineIdentity identity = m_identities.next(line);
+        placeInLedgerZone(line, m_provider.ledgerZone); // only now: an identity does not depend on the ledger's zone
         const auto earlier = m_earlier.stored.find({m_member, line.physicalLine});
-        m_batch.add(line, earlier == m_earlier.stored.end() ? identity : earlier->second);
+        m_batch.add(line, earlier == m_earlier.stored.end() ? identity : earlier->second, m_report.file.kind);
         if (m_batch.size() >= m_stepLines)
             storeLines();
     }
@@ -150,7 +163,7 @@ private:
     ImportTransaction& m_steps;
     std::size_t m_stepLines;
     ImportReport& m_report;
-    std::int64_t m_providerId;
+    const Provider& m_provider;
     const Schema27Lines& m_earlier;
     LineIdentities m_identities;
     std::string m_dialect; // of the current member
@@ -203,7 +216,7 @@ void Storing::storeLines()
     if (!m_done)
         return;
     const bool wasEmpty = m_report.inserted == 0;
-    const auto rows = m_steps.current().run(sql::settlement::addLines, m_batch.take(m_report.fileId, m_providerId));
+    const auto rows = m_steps.current().run(sql::settlement::addLines, m_batch.take(m_report.fileId, m_provider.id));
     m_done = rows ? countInto(m_report, *rows) : rows.error();
     if (!m_done)
         return;
@@ -239,6 +252,11 @@ std::string lastPart(const std::string& path)
 {
     const std::string name = storable(path.substr(path.rfind('/') + 1), 200);
     return name.empty() ? "unnamed" : name;
+}
+
+std::string importerOf(const ImportOptions& options)
+{
+    return options.by.empty() ? "tekild" : storable(options.by, 200);
 }
 
 // Absence from a file means something only where it lists every booking of a time that was over when it was written,
@@ -309,6 +327,7 @@ public:
 
 private:
     Result<void> readByProvidersDays();
+    Result<void> review(db::Transaction& transaction);
     Result<bool> isKnown(db::Transaction& transaction, bool isSound);
     Result<void> release(db::Transaction& transaction);
     Result<void> confirm(db::Transaction& transaction);
@@ -340,6 +359,7 @@ private:
     ConvertedRows m_converted;
     ImportReport& m_report;
     Provider m_provider;
+    LayoutReview m_layout;
     std::vector<std::int64_t> m_confirmed; // as Storing::confirmed()
     std::optional<Profile> m_ownDays; // the file's profile, where the provider's days begin at another time
 };
@@ -355,6 +375,8 @@ Result<void> Import::run()
     if (const auto read = readByProvidersDays(); !read)
         return read;
     m_report.provider = provider->name;
+    for (SettlementLine& line : m_report.file.firstLines)
+        placeInLedgerZone(line, provider->ledgerZone);
     // A person's own text that nobody named and nobody has released says which column is the money.
     const bool isReadAnyhow = !m_options.profile && m_report.file.profileVersion > 0 && !provider->isTrusted;
     m_report.held = m_options.hold || isReadAnyhow || (m_options.channel != Channel::Command && !provider->isTrusted);
@@ -371,6 +393,8 @@ Result<void> Import::run()
 Result<void> Import::runInTurn(ImportTransaction& steps)
 {
     db::Transaction& transaction = steps.current();
+    if (const auto reviewed = review(transaction); !reviewed)
+        return reviewed;
     const auto sound = acceptable(m_report.file);
     // Only now: whoever had the turn may have brought the same.
     const auto known = isKnown(transaction, sound.ok());
@@ -389,6 +413,21 @@ Result<void> Import::runInTurn(ImportTransaction& steps)
         if (const auto stored = store(steps); !stored)
             return stored;
     return m_options.preview ? Result<void>() : commit(transaction);
+}
+
+Result<void> Import::review(db::Transaction& transaction)
+{
+    if (m_options.channel == Channel::Provider) // Tekil has written a fetched file's columns itself
+        m_report.file.questions.clear();
+    auto layout = reviewLayout(transaction, m_provider.id, lastPart(m_report.file.profile), m_report.file,
+                               m_options.confirmsLayout);
+    if (!layout)
+        return layout.error();
+    m_layout = *std::move(layout);
+    m_report.waitsForLayout = m_layout.outcome == LayoutReview::Outcome::Held;
+    m_report.held = m_report.held || m_report.waitsForLayout;
+    m_report.confirmedLayout = m_layout.outcome == LayoutReview::Outcome::Confirmed;
+    return {};
 }
 
 // A file names a day, and when that begins is the provider's to say.
@@ -423,16 +462,19 @@ Result<void> Import::release(db::Transaction& transaction)
 // A known file may be read in full by now, by a profile that has mapped or ignored its unknown columns.
 Result<void> Import::confirm(db::Transaction& transaction)
 {
-    if (m_report.held || m_report.state != ImportState::KnownContent || !m_report.file.unreadColumn.empty())
+    if (m_report.state != ImportState::KnownContent)
         return {};
-    ReadingOptions again = firstReading(&m_profile, m_options, m_report.file.contentBytes);
-    again.sheet = m_report.file.sheet;
-    again.monthFirst = m_report.file.monthFirst;
-    const auto confirmed = confirmRows(transaction, m_report.fileId, m_fd, again);
-    if (!confirmed)
-        return confirmed.error();
-    m_report.confirmed = *confirmed;
-    return *confirmed == 0 || m_options.preview ? Result<void>() : commit(transaction);
+    if (!m_report.held && m_report.file.unreadColumn.empty()) {
+        ReadingOptions again = firstReading(&m_profile, m_options, m_report.file.contentBytes);
+        again.sheet = m_report.file.sheet;
+        again.monthFirst = m_report.file.monthFirst;
+        const auto confirmed = confirmRows(transaction, m_report.fileId, m_fd, again);
+        if (!confirmed)
+            return confirmed.error();
+        m_report.confirmed = *confirmed;
+    }
+    const bool hasChanged = m_report.confirmed > 0 || m_report.confirmedLayout;
+    return !hasChanged || m_options.preview ? Result<void>() : commit(transaction);
 }
 
 Result<bool> Import::isKnown(db::Transaction& transaction, bool isSound)
@@ -450,6 +492,9 @@ Result<bool> Import::isKnown(db::Transaction& transaction, bool isSound)
     // A profile that is detected differently since an upgrade is not such a decision.
     const bool isSchema27 = rows->boolean(0, 7);
     if (rows->text(0, 5) == "held" && !rows->boolean(0, 6) && (!isSchema27 || (isSound && m_options.profile)))
+        return false;
+    // The same if it was held only for its layout, which is confirmed now.
+    if (rows->text(0, 5) == "held" && rows->boolean(0, 10) && m_report.confirmedLayout && !m_report.held)
         return false;
     m_report.fileId = rows->int64(0, 0);
     m_report.known = std::string(rows->text(0, 2)) + ", " + std::string(rows->text(0, 3));
@@ -482,7 +527,7 @@ Result<void> Import::addFile(db::Transaction& transaction)
     params.add(file.contentBytes).add(nameOf(file.proof)).add(nameOf(file.completeness)).add(findingsJson(file));
     params.add(sumsJson(file)).add(file.read).add(file.skipped);
     params.add(isSound ? std::nullopt : std::optional(storable(m_report.why))).add(file.rejected);
-    params.add(m_report.held ? "held" : "at_once").add(m_options.by.empty() ? "tekild" : storable(m_options.by, 200));
+    params.add(m_report.held ? "held" : "at_once").add(importerOf(m_options));
     params.add(writtenVersion(file)).add(file.members.empty() ? std::nullopt : std::optional(membersJson(file)));
     params.add(m_report.whyJson);
     const auto rows = transaction.run(sql::settlement::addFile, params);
@@ -523,7 +568,7 @@ Result<void> Import::storeLines(ImportTransaction& steps, const Profile& profile
             return counted;
     }
     again.monthFirst = m_report.file.monthFirst;
-    Storing storing(steps, stepLines(), m_report, m_provider.id, profile, *earlier);
+    Storing storing(steps, stepLines(), m_report, m_provider, profile, *earlier);
     const auto goesOn = told(m_options, ImportPhase::Storing, m_report.file.contentBytes);
     again.goesOn = [&](std::int64_t bytes, std::optional<std::int64_t> total) {
         return storing.done() && (!goesOn || goesOn(bytes, total));
@@ -776,6 +821,11 @@ std::function<bool()> Import::goesOnIn(ImportPhase phase) const
 
 Result<void> Import::commit(db::Transaction& transaction)
 {
+    if (m_report.state != ImportState::KnownContent || m_report.confirmedLayout)
+        if (const auto stored = storeLayout(transaction, m_report.fileId, lastPart(m_report.file.profile), m_layout,
+                                            importerOf(m_options));
+            !stored)
+            return stored;
     if (m_options.within)
         if (const auto done = m_options.within(transaction, m_report); !done)
             return done;
@@ -970,6 +1020,8 @@ std::string importJson(const ImportReport& report)
         .boolean("held", report.held);
     if (report.confirmed > 0)
         json.number("confirmed", report.confirmed);
+    if (report.confirmedLayout)
+        json.boolean("confirmedLayout", true);
     if (report.lacking > 0)
         json.number("lacking", report.lacking);
     if (report.covers)

@@ -49,6 +49,7 @@ struct ImportOptions {
     std::string sheet = {}; // of a workbook, as ReadingOptions::sheet
     bool lowersPriority = true; // of the connection's server process, for as long as it lives
     std::optional<std::size_t> stepLines = {}; // in one transaction, if not the default; a file with more is staged
+    bool confirmsLayout = false; // the file's open questions, for this and the provider's later files
 };
 
 // The connection is of a login with the engine's rights, with no transaction open and no limit of time;

@@ -20,8 +20,8 @@ bool readsAll(const Profile& profile, Role role)
 {
     if (profile.asReleased)
         return false;
-    return role == Role::Type || role == Role::Status || role == Role::Remark || role == Role::Deduction
-           || std::ranges::find(profile.firstFilled, role) != profile.firstFilled.end();
+    return role == Role::Type || role == Role::Status || role == Role::Remark || role == Role::Text
+           || role == Role::Deduction || std::ranges::find(profile.firstFilled, role) != profile.firstFilled.end();
 }
 
 // A status or direction column without a list of words decides nothing.
@@ -31,7 +31,7 @@ bool interprets(const Profile& profile, Role role)
         return !profile.bookedWords.empty();
     if (role == Role::Direction)
         return profile.sign == SignRule::Letter || (profile.sign == SignRule::Signed && !profile.debitWords.empty());
-    return role != Role::Remark;
+    return role != Role::Remark && role != Role::Text;
 }
 
 } // namespace
@@ -113,6 +113,19 @@ int CsvColumns::findWithCurrency(const std::string& name)
     return -1;
 }
 
+// Of several amount columns with this folded name, the one that the profile spells exactly comes first.
+int CsvColumns::findNamed(const Profile& profile, const std::string& name, bool isMoney)
+{
+    const int first = indexOf(name);
+    if (first < 0 || !isMoney || name.starts_with('#'))
+        return first;
+    for (auto i = static_cast<std::size_t>(first); i < m_header.size(); ++i)
+        if (m_header[i] == name && profile.exactNames.contains(exactName(m_names[i])))
+            return static_cast<int>(i);
+    m_respelled.push_back(first);
+    return first;
+}
+
 void CsvColumns::findRole(const Profile& profile, Role role)
 {
     std::vector<int>& found = m_roles[static_cast<std::size_t>(role)];
@@ -121,8 +134,10 @@ void CsvColumns::findRole(const Profile& profile, Role role)
     // Only a net amount shows whether the commission already includes a deduction.
     if (role == Role::Deduction && !has(Role::Net) && !has(Role::NetCredit))
         return;
+    const bool isMoney = isAmount(role) || role == Role::NetDebit || role == Role::NetCredit;
     for (const std::string& name : names)
-        if (const int index = indexOf(name); index >= 0 && (found.empty() || readsAll(profile, role)))
+        if (const int index = found.empty() || readsAll(profile, role) ? findNamed(profile, name, isMoney) : -1;
+            index >= 0)
             found.push_back(index);
     if (!profile.detectFormats || !isAmount(role))
         return;
@@ -147,6 +162,10 @@ void CsvColumns::sortTheRest(const Profile& profile)
     m_unknown.clear();
     m_watched.clear();
     m_matched = static_cast<int>(uses.size()) - static_cast<int>(std::ranges::count(uses, Use::None));
+    if (!m_fees.empty() || has(Role::Net))
+        for (const std::string& name : profile.feeRates)
+            if (const int index = indexOf(name); index >= 0)
+                use(index, Use::Read);
     for (std::size_t i = profile.headerRecord.empty() ? 0 : 1; i < uses.size(); ++i) {
         if (uses[i] == Use::Read || ignores(profile, m_header[i]) || ignores(profile, "#" + std::to_string(i + 1)))
             continue;
@@ -159,11 +178,12 @@ bool CsvColumns::fits(const Profile& profile, const std::vector<std::string>& he
     m_names = header;
     m_header = foldedCells(header);
     m_currency.reset();
+    m_respelled.clear();
     for (std::size_t role = 0; role < kRoles; ++role)
         findRole(profile, static_cast<Role>(role));
     m_fees.clear();
     for (const std::string& name : profile.fees) {
-        int index = indexOf(name);
+        int index = findNamed(profile, name, true);
         if (index < 0 && profile.detectFormats)
             index = findWithCurrency(name);
         if (index >= 0)

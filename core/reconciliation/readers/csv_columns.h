@@ -29,6 +29,8 @@ public:
     const std::vector<int>& unknown() const { return m_unknown; }
     // Columns that the profile names but does not interpret in full.
     const std::vector<int>& watched() const { return m_watched; }
+    // Amount columns that the profile names only if punctuation is disregarded, such as "Komisyon (%)".
+    const std::vector<int>& respelled() const { return m_respelled; }
     // From a header such as "Tutar (USD)".
     const std::optional<Currency>& currency() const { return m_currency; }
     int indexOf(const std::string& foldedName) const;
@@ -38,12 +40,13 @@ public:
     bool isHeader(const std::vector<std::string>& cells) const;
 
 private:
+    int findNamed(const Profile& profile, const std::string& name, bool isMoney);
     void findRole(const Profile& profile, Role role);
     int findWithCurrency(const std::string& name);
     void sortTheRest(const Profile& profile);
 
     std::array<std::vector<int>, kRoles> m_roles;
-    std::vector<int> m_fees, m_unknown, m_watched;
+    std::vector<int> m_fees, m_unknown, m_watched, m_respelled;
     std::vector<std::string> m_header, m_names;
     std::optional<Currency> m_currency;
     int m_matched = 0;

@@ -18,6 +18,13 @@ bool contains(const std::vector<std::string>& words, const std::string& word)
     return std::find(words.begin(), words.end(), word) != words.end();
 }
 
+// Whether the source gives a payout's day in a row or a column of its own, which a later file may still bring.
+// Otherwise a payout is expected from the day of its last line.
+bool datesItsPayouts(const Profile& profile)
+{
+    return profile.payoutsBalance || !profile.columns[static_cast<std::size_t>(Role::PayoutDate)].empty();
+}
+
 // "8.83621E+15": a spreadsheet took a long reference for a number and dropped its last digits.
 bool isExponentForm(std::string_view text)
 {
@@ -177,6 +184,11 @@ Result<void> CsvMapping::readEvent(const CsvRecord& record, SettlementLine& line
                                  reason("zone_unknown", inQuotes(zone)));
     }
     line.eventUs = offset ? utcUs(*event, *offset) : m_zone.toUtcUs(*event);
+    m_eventDay = event->date;
+    if (!offset && std::ranges::any_of(m_profile.localTimes, [&](const std::string& name) {
+            return m_columns.indexOf(name) == column;
+        }))
+        line.localTime = *event;
     return {};
 }
 
@@ -199,6 +211,9 @@ Result<void> CsvMapping::readDates(const CsvRecord& record, SettlementLine& line
     }
     if (line.kind == LineKind::Sale && line.eventUs && !line.valueDate.empty())
         m_cells.checkValueDate(record);
+    if (!line.refs.payout.empty() && line.payoutDate.empty() && line.valueDate.empty() && !datesItsPayouts(m_profile)
+        && line.kind != LineKind::Payout)
+        line.payoutDate = line.bookingDate.empty() && line.eventUs ? m_eventDay.text() : line.bookingDate;
     // Without a date a bank entry is no deposit, and more likely a sum or a balance.
     const bool isUndated = line.bookingDate.empty() && line.valueDate.empty() && !line.eventUs;
     if (isUndated && line.kind == LineKind::Entry && line.state == MoneyState::Booked

@@ -41,6 +41,7 @@ private:
     TableCells& m_cells;
     RowAmounts m_amounts;
     Zone m_zone;
+    CivilDate m_eventDay; // of the current row, as printed
 };
 
 } // namespace tekil::reconciliation

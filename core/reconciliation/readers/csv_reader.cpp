@@ -32,7 +32,7 @@ public:
         : m_profile(profile), m_sink(sink), m_proof(proof),
           m_records(header.separator(), profile.quotes || profile.typedCells), m_columns(header.columns()),
           m_cells(profile, m_columns, header.separator()), m_mapping(profile, m_columns, m_cells),
-          m_totals(profile, m_columns, m_cells, proof), m_unmapped(profile, m_columns),
+          m_totals(profile, m_columns, m_cells, proof), m_unmapped(profile, m_columns, m_cells),
           m_titles(profile, m_columns, m_cells, proof), m_entries(m_columns), m_headerLine(header.headerLine())
     {
     }
@@ -42,7 +42,8 @@ public:
     TableFacts facts() const
     {
         const std::string unread = m_titles.mayStateDecline() ? "title_row" : m_unmapped.unreadColumn();
-        return {m_unmapped.names(), unread, m_failedPayouts, m_cells.needsMonthFirst()};
+        return {m_unmapped.names(), unread, m_failedPayouts, m_unmapped.questions(balance(), hasSigns()),
+                m_cells.needsMonthFirst()};
     }
 
 private:
@@ -71,6 +72,15 @@ private:
         else
             m_titles.takeWording(record); // it may be a heading of one word
         m_sink.rejected({record.number, record.physicalLine, record.raw, std::move(why)});
+    }
+    const RunningBalance& balance() const
+    {
+        return !m_balance.holds() && m_balanceWithPending.holds() ? m_balanceWithPending : m_balance;
+    }
+    bool hasSigns() const
+    {
+        return m_profile.sign == SignRule::DebitCredit || m_profile.sign == SignRule::Letter
+               || (m_profile.sign == SignRule::Signed && m_hasDebit);
     }
     bool isRecordTyped() const { return !m_profile.headerRecord.empty(); }
 
@@ -339,14 +349,10 @@ Result<void> Table::finish()
 {
     if (auto finished = m_records.finish(); !finished)
         return finished;
-    const RunningBalance& balance = !m_balance.holds() && m_balanceWithPending.holds() ? m_balanceWithPending
-                                                                                       : m_balance;
-    const bool hasDirections = m_profile.sign == SignRule::DebitCredit || m_profile.sign == SignRule::Letter
-                               || (m_profile.sign == SignRule::Signed && m_hasDebit) || balance.holds();
-    m_titles.conclude(hasDirections);
-    m_unmapped.conclude(m_proof, hasDirections);
+    m_titles.conclude(hasSigns() || balance().holds());
+    m_unmapped.conclude(m_proof);
     m_cells.conclude(m_proof);
-    balance.conclude(m_proof);
+    balance().conclude(m_proof);
     m_totals.conclude();
     if (m_profile.needsEnd && !m_hasEnd)
         m_proof.partial(m_last, reason("no_end_record"));

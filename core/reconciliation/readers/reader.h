@@ -2,6 +2,7 @@
 // Each record of the file is given exactly once: as a line, as skipped or as rejected. Memory is bounded by one record.
 #pragma once
 
+#include "core/reconciliation/readers/common/layout_question.h"
 #include "core/reconciliation/readers/common/profile.h"
 #include "core/reconciliation/readers/common/proof.h"
 #include "core/reconciliation/readers/common/settlement_line.h"
@@ -30,6 +31,7 @@ struct TableFacts {
     std::vector<std::string> unknownColumns; // that the profile neither maps nor ignores
     std::string unreadColumn; // the first with values that may mean a decline
     std::vector<FailedPayout> failedPayouts;
+    std::vector<LayoutQuestion> questions;
     bool isMonthFirst = false; // a later date shows it, after earlier ones were read day first
 };
 

@@ -34,9 +34,9 @@ bool applyFee(SettlementLine& line, const Money& fee, std::int64_t roundingMinor
     return true;
 }
 
-// Without a stated fee, the fee is what the net amount lacks. A net amount of zero may only mean "not paid out yet",
-// and a positive one beside a negative gross amount has lost its sign.
-void deriveFee(SettlementLine& line)
+// Without a stated fee, the net amount may lack a fee or a reserve. A net amount of zero may only mean "not paid out
+// yet", and a positive one beside a negative gross amount has lost its sign.
+void takeDifference(SettlementLine& line, Difference difference)
 {
     const Money gross = line.gross.value(), net = line.net.value();
     if (line.kind == LineKind::Entry || line.kind == LineKind::Payout || gross.minor() == 0
@@ -47,9 +47,16 @@ void deriveFee(SettlementLine& line)
         line.reserveMinor = 0;
         fee = gross.minus(net);
     }
-    line.isFeeDerived = fee && fee->minor() != 0;
-    if (line.isFeeDerived)
-        line.fee = *fee;
+    if (!fee || fee->minor() == 0)
+        return;
+    if (difference == Difference::Reserve && isOfCustomer(line.kind)) {
+        if (const auto withheld = gross.minus(net))
+            line.reserveMinor = withheld->minor();
+        return;
+    }
+    line.fee = *fee;
+    line.isFeeDerived = true;
+    line.isFeeAssumed = difference != Difference::Fee;
 }
 
 // The columns of the first combination of cells that `fits` when added to the fee, in the fee's direction.
@@ -353,7 +360,15 @@ Result<void> RowAmounts::checkArithmetic(const CsvRecord& record, SettlementLine
     if (!line.gross || !line.net || !(line.gross->currency() == line.net->currency()))
         return {};
     if (!line.fee) {
-        deriveFee(line);
+        takeDifference(line, m_profile.difference);
+        if (line.isFeeAssumed) {
+            const Money none(0, line.net->currency());
+            const auto isNamed = [&](const Money& sum) {
+                return sum.minor() == line.fee->minor() || -sum.minor() == line.fee->minor();
+            };
+            const auto named = amountsIn(record, m_columns.all(Role::Deduction), none.currency());
+            line.isFeeAssumed = findAddends(none, named, isNamed).empty();
+        }
         return {};
     }
     const Money fee = *line.fee;

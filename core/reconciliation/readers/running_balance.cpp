@@ -30,6 +30,7 @@ void RunningBalance::add(std::int64_t physicalLine, std::string_view day, std::i
         m_firstLine = physicalLine;
     }
     ++m_count;
+    m_lastLine = physicalLine;
     m_balance = balance;
     m_amount = amount;
     m_between = m_firstBetween = 0;

@@ -14,6 +14,12 @@ public:
     {
         return m_count > 1 && !m_mixed && (!m_down || !m_up || m_daysDown.holds() || m_daysUp.holds());
     }
+    // Whether the balances hold, and these lines lie between the first and the last of them.
+    bool covers(std::int64_t firstLine, std::int64_t lastLine) const
+    {
+        return holds() && firstLine >= m_firstLine && lastLine <= m_lastLine;
+    }
+    std::int64_t oldestLine() const { return m_down ? m_lastLine : m_firstLine; } // that has a balance
     void conclude(Proof& proof) const;
 
 private:
@@ -24,7 +30,7 @@ private:
     std::optional<Break> m_down, m_up; // the first balance that fails with the oldest, or the newest, row first
     DailyBalances m_daysDown{DailyBalances::Rows::NewestFirst}, m_daysUp{DailyBalances::Rows::OldestFirst};
     std::optional<Money> m_balance;
-    std::int64_t m_count = 0, m_firstLine = 0, m_amount = 0;
+    std::int64_t m_count = 0, m_firstLine = 0, m_lastLine = 0, m_amount = 0;
     std::int64_t m_between = 0, m_firstBetween = 0; // rows since the last balance
     bool m_mixed = false, m_overflow = false;
 };

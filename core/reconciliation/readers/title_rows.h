@@ -20,7 +20,7 @@ public:
     void takeWording(const CsvRecord& record);
     // Whether a title may mark the rows as declined, in words that no list has.
     bool mayStateDecline() const { return doubt() != nullptr; }
-    // Refuses the file for a value that no column overrides. hasDirections: as for UnmappedColumns.
+    // Refuses the file for a value that no column overrides. hasDirections: signs or balances give the directions.
     void conclude(bool hasDirections) const;
 
 private:

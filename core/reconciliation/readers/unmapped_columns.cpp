@@ -4,29 +4,20 @@
 #include "core/reconciliation/readers/common/reasons.h"
 
 #include <algorithm>
+#include <array>
 
 namespace tekil::reconciliation {
 
 namespace {
 
-constexpr std::size_t kMostColumns = 1'000, kMostValues = 64, kMostValueBytes = 48;
+using Kind = LayoutQuestion::Kind;
 
-bool isZero(std::string_view value)
-{
-    return value.find_first_not_of("0.,") == std::string_view::npos;
-}
+constexpr std::size_t kMostColumns = 1'000, kLongestValue = 64;
 
-bool saysNo(std::string_view value)
+template <class List, class Value>
+bool contains(const List& list, const Value& value)
 {
-    const std::string word = folded(value);
-    return isZero(value) || word == "hayir" || word == "h" || word == "yok" || word == "no" || word == "n"
-           || word == "false" || word == "nein";
-}
-
-bool saysCancelled(std::string_view value)
-{
-    const std::string word = folded(value);
-    return word == "iptal edildi" || word == "storniert" || word == "cancelled" || word == "canceled";
+    return std::ranges::find(list, value) != list.end();
 }
 
 // Whether such a row can complete an Unknown payment or refund.
@@ -37,32 +28,47 @@ bool isEvidence(const SettlementLine& line)
                || line.kind == LineKind::Withdrawal || line.kind == LineKind::WithdrawalReturn);
 }
 
-// The aspect in which a word disagrees with how its row was read.
-std::optional<Aspect> contradiction(Meaning meaning, const SettlementLine& line, bool isStatus)
+// A stated net amount that equals gross less the named fees leaves no room for another amount. It does not say when
+// the money is paid out, and without a fee it does not show that the provider has settled a sale.
+RowProof proofOf(const SettlementLine& line, ReportKind kind)
 {
-    const std::int64_t moved = (line.net ? line.net : line.gross).value().minor();
-    const bool isSale = line.kind == LineKind::Sale, isEntry = line.kind == LineKind::Entry;
-    const auto when = [](bool holds, Aspect aspect) { return holds ? std::optional(aspect) : std::nullopt; };
-    switch (meaning) {
-    case Meaning::Failed: return Aspect::Status;
-    case Meaning::Pending: return when(line.state == MoneyState::Booked, Aspect::Status);
-    case Meaning::Debit: return when(moved > 0, Aspect::Direction);
-    case Meaning::Credit: return when(moved < 0, Aspect::Direction);
-    // A bank credit that cancels a fee is real money.
-    case Meaning::Void: return isSale ? Aspect::Type : when(isEntry && moved > 0 && isStatus, Aspect::Status);
-    case Meaning::Refund:
-    case Meaning::Chargeback:
-    case Meaning::Fee: return when(isSale, Aspect::Type);
-    case Meaning::Booked:
-    case Meaning::Sale: break;
-    }
-    return std::nullopt;
+    const bool isUnpaid = line.net && line.net->minor() == 0 && !line.fee && line.gross && line.gross->minor() != 0;
+    if (!line.net || line.isNetDerived || line.isFeeAssumed || isUnpaid || line.kind == LineKind::Entry)
+        return {};
+    return {.numbers = true,
+            .dates = kind != ReportKind::Settlement || !line.valueDate.empty() || !line.refs.payout.empty(),
+            .words = line.kind != LineKind::Sale || (line.fee && line.fee->minor() != 0)};
+}
+
+// A bank statement has a date, a type and an amount too. Only these columns show that a table is a provider's.
+bool hasProviderColumns(const CsvColumns& columns)
+{
+    constexpr std::array kOwnRoles{
+        Role::Net,  Role::NetCredit, Role::Operation,   Role::Merchant, Role::Provider,
+        Role::Rrn,  Role::Arn,       Role::AuthCode,    Role::Terminal, Role::AcquirerMerchant,
+        Role::Card, Role::Payout,    Role::Modification};
+    return !columns.fees().empty() || std::ranges::any_of(kOwnRoles, [&](Role role) { return columns.has(role); });
+}
+
+LayoutQuestion question(Kind kind, std::string key, const Sighting& sighting, const Reason& what)
+{
+    return {.kind = kind, .key = std::move(key), .what = reason("at_line", sighting.firstLine, what)};
 }
 
 } // namespace
 
+UnmappedColumns::Use UnmappedColumns::useOf(int index) const
+{
+    if (contains(m_columns.unknown(), index))
+        return Use::Unknown;
+    // A profile that lists only the failed statuses has said that the others are booked.
+    const bool isStatus = contains(m_columns.all(Role::Status), index) && !m_profile.refusedWords.empty();
+    return isStatus || contains(m_columns.all(Role::Text), index) ? Use::Text : Use::Remark;
+}
+
 void UnmappedColumns::takeHeader(std::int64_t physicalLine)
 {
+    m_mayBeStatement = m_profile.kind != ReportKind::Statement && !hasProviderColumns(m_columns);
     for (Column& column : m_watched)
         column.index = -1;
     for (const auto* indexes : {&m_columns.unknown(), &m_columns.watched()}) {
@@ -77,153 +83,118 @@ void UnmappedColumns::takeHeader(std::int64_t physicalLine)
                 column.index = index;
                 column.name = name;
                 column.headerLine = physicalLine;
-                column.aspect = aspectOfName(name);
-                column.isUnknown = indexes == &m_columns.unknown();
-                column.isUnrelated = isAboutSomethingElse(name);
-                column.isOriginal = folded(name).starts_with("ori") || folded(name).starts_with("fremd");
+                column.use = useOf(index);
             }
         }
     }
 }
 
-std::optional<Meaning> UnmappedColumns::meaningIn(Column& column, std::string_view value) const
+// Whether the profile lists this value as a status, a type or a direction.
+bool UnmappedColumns::takeKnownWord(Column& column, std::string_view value, const SettlementLine& line) const
 {
-    if (const auto known = column.values.find(value); known != column.values.end())
-        return known->second;
-    // Past the first values a column with digits holds references or figures, and looking each up would be slow.
-    const bool isFull = column.values.size() >= kMostValues;
-    if (isFull && hasDigit(value))
-        return std::nullopt;
-    auto meaning = meaningOfValue(value);
+    if (value.size() > kLongestValue)
+        return false;
     const std::string word = wordOf(value);
+    if (contains(m_profile.bookedWords, word))
+        return true;
+    const bool isPending = contains(m_profile.pendingWords, word), isFailed = contains(m_profile.refusedWords, word);
+    const bool isDebit = contains(m_profile.debitWords, word), isCredit = contains(m_profile.creditWords, word);
     const auto kind = m_profile.kinds.find(word);
-    if (column.aspect == Aspect::Status
-        && (value == "00" || std::ranges::find(m_profile.bookedWords, word) != m_profile.bookedWords.end()))
-        meaning = Meaning::Booked;
-    else if (!meaning && kind != m_profile.kinds.end() && kind->second == LineKind::Sale)
-        meaning = Meaning::Sale;
-    else if (!meaning && m_profile.hasIgnoreList && m_profile.kind != ReportKind::Statement
-             && value.find(' ') != std::string_view::npos && mentionsFailure(value))
-        meaning = Meaning::Failed;
-    if (!isFull)
-        column.values.emplace(value.substr(0, kMostValueBytes + 1), meaning);
-    return meaning;
+    const bool isKind = kind != m_profile.kinds.end();
+    const std::int64_t moved = (line.net ? line.net : line.gross).value().minor();
+    if (isFailed || (isPending && line.state == MoneyState::Booked)
+        || (isKind && line.kind == LineKind::Sale && kind->second != LineKind::Sale))
+        column.contrary.add(value, line.physicalLine);
+    if ((isDebit && moved > 0) || (isCredit && moved < 0))
+        column.otherDirection.add(value, line.physicalLine);
+    return isPending || isFailed || isDebit || isCredit || isKind;
 }
 
-bool UnmappedColumns::contradictsCurrency(const Column& column, std::string_view value,
-                                          const SettlementLine& line) const
+void UnmappedColumns::takeValue(Column& column, std::string_view value, const SettlementLine& line,
+                                const RowProof& proof) const
 {
-    // A stored profile that reads a currency column has made its choice among several, and an original currency
-    // beside the booked one changes nothing.
-    if (m_columns.has(Role::Currency) && (!m_profile.hasIgnoreList || column.isOriginal))
-        return false;
-    const bool isNamed = column.aspect == Aspect::Currency;
-    constexpr std::size_t kMostCurrencyBytes = 16;
-    if (!isNamed && (value.size() > kMostCurrencyBytes || hasDigit(value)))
-        return false;
-    auto currency = hasDigit(value) ? currencyOfNumber(value) : currencyOfValue(value);
-    if (const auto alias = m_profile.currencyNames.find(upperCase(value)); alias != m_profile.currencyNames.end())
-        currency = Currency::fromCode(alias->second).value();
-    // "ALL" and "Top" are currency codes too.
-    else if (currency && !isNamed && folded(value).size() == 3 && !currencyInText(upperCase(value)))
-        return false;
-    return currency ? !(*currency == moneyOf(line).value().currency()) : isNamed;
-}
-
-void UnmappedColumns::takeValue(Column& column, std::string_view value, const SettlementLine& line) const
-{
-    const auto doubt = [&](std::optional<Doubt>& slot, Aspect aspect) {
-        if (!slot)
-            slot = Doubt{aspect, line.physicalLine, std::string(value.substr(0, 2 * kMostValueBytes))};
-    };
-    doubt(column.first, Aspect::Direction);
-    if (column.sure)
-        return;
-    if (contradictsCurrency(column, value, line))
-        return doubt(column.sure, Aspect::Currency);
-    const auto meaning = meaningIn(column, value);
-    // In a column that the profile names, any known word will do; one that contradicts the row refuses the file.
-    if (isEvidence(line) && (column.isUnknown ? meaning != Meaning::Booked : !meaning))
-        column.isUnread = true;
-    if (column.isUnrelated) {
-        if (meaning == Meaning::Failed)
-            doubt(column.sure, Aspect::Status);
-        return;
+    column.first.add(value, line.physicalLine);
+    const bool isKnown = takeKnownWord(column, value, line);
+    if (isEvidence(line) && !column.isUnread)
+        column.isUnread = column.use == Use::Unknown ? !contains(m_profile.bookedWords, wordOf(value))
+                                                     : !isKnown && !contains(m_columns.all(Role::Text), column.index);
+    if (column.isAllCurrencies) {
+        const auto currency = m_cells.currencyOf(value);
+        column.isAllCurrencies = currency.ok();
+        if (currency && !(*currency == moneyOf(line).value().currency()))
+            column.otherCurrency.add(value, line.physicalLine);
     }
-    if (line.kind == LineKind::Sale && meaning != Meaning::Booked && value != "00")
-        doubt(column.notBooked, Aspect::Status);
-    const bool isDirection = meaning == Meaning::Debit || meaning == Meaning::Credit;
-    const bool isStatus = column.aspect == Aspect::Status || (meaning == Meaning::Void && saysCancelled(value));
-    if (const auto aspect = meaning ? contradiction(*meaning, line, isStatus) : std::nullopt)
-        doubt(isDirection && column.aspect != Aspect::Direction ? column.direction : column.sure, *aspect);
-    const bool isExplained = meaning && (!isDirection || column.aspect != Aspect::Status);
-    if (isExplained || !column.aspect)
-        return;
-    if (*column.aspect == Aspect::Status && line.state == MoneyState::Booked)
-        doubt(column.sure, Aspect::Status);
-    else if (*column.aspect == Aspect::Direction && !isZero(value))
-        doubt(column.sure, Aspect::Direction);
-    else if (*column.aspect == Aspect::Type && line.kind == LineKind::Sale && !saysNo(value))
-        doubt(column.oddType, Aspect::Type);
+    if (!isKnown && column.use != Use::Text)
+        column.content.add(value, line.physicalLine, m_rows, proof);
 }
 
 void UnmappedColumns::takeRow(const CsvRecord& record, const SettlementLine& line)
 {
+    ++m_rows;
+    if (line.isFeeAssumed)
+        m_difference.add(line.fee.value().decimal(), line.physicalLine);
+    const RowProof proof = proofOf(line, m_profile.kind);
+    for (const int index : m_columns.respelled())
+        if (!proof.numbers && m_respelled.size() < kMostColumns && !isBlank(cellAt(record.cells, index)))
+            m_respelled[m_columns.nameAt(index)].add(cellAt(record.cells, index), line.physicalLine);
     for (Column& column : m_watched) {
         const std::string_view value = cellAt(record.cells, column.index);
-        const bool isSign = value == "-" && (column.aspect == Aspect::Direction || line.kind == LineKind::Entry);
         column.hasGaps = column.hasGaps || (column.index >= 0 && isBlank(value) && isEvidence(line));
+        // In a statement, a dash beside a positive amount may be its sign.
+        const bool isSign = value == "-" && line.kind == LineKind::Entry && moneyOf(line).value().minor() > 0
+                            && m_profile.sign == SignRule::Signed;
         if (isSign || !isBlank(value))
-            takeValue(column, value, line);
-        else if (column.index >= 0 && column.aspect == Aspect::Status && !column.blank && line.kind == LineKind::Sale)
-            column.blank = Doubt{Aspect::Status, line.physicalLine, std::string(value)};
+            takeValue(column, value, line, proof);
     }
 }
 
-std::optional<UnmappedColumns::Doubt> UnmappedColumns::verdict(const Column& column, bool hasDirections) const
+void UnmappedColumns::askAbout(const Column& column, const RunningBalance& balance, bool hasSigns,
+                               std::vector<LayoutQuestion>& questions) const
 {
-    if (column.sure)
-        return column.sure;
-    const auto isBooked = [](const auto& each) { return each.second == Meaning::Booked; };
-    if (column.blank && std::ranges::any_of(column.values, isBooked))
-        return column.blank;
-    // Where some sales are approved or have the code 00, any other value may be a decline.
-    const bool hasCodes = column.values.contains("00")
-                          && std::ranges::all_of(column.values, [](const auto& each) { return each.first.size() <= 3; })
-                          && !folded(column.name).starts_with("taksit");
-    if (column.notBooked && m_profile.hasIgnoreList && (hasCodes || std::ranges::any_of(column.values, isBooked)))
-        return column.notBooked;
-    const auto isCurrency = [](const auto& each) { return currencyOfNumber(each.first).has_value(); };
-    if (column.values.size() > 1 && !m_columns.has(Role::Currency) && std::ranges::all_of(column.values, isCurrency))
-        return Doubt{Aspect::Currency, column.first.value().physicalLine, column.first.value().value};
-    // A stored profile keeps reading files whose rows all have the same unknown type.
-    if (column.oddType && (m_profile.hasIgnoreList || column.values.size() > 1))
-        return column.oddType;
-    if (hasDirections)
-        return std::nullopt;
-    const bool isPair = column.values.size() == 2;
-    // One letter or a dash means a direction only beside its opposite, or alone in a statement.
-    const bool isAllDirections = std::ranges::all_of(column.values, [](const auto& each) {
-        return each.second == Meaning::Debit || each.second == Meaning::Credit;
-    });
-    const bool isStatement = m_profile.kind == ReportKind::Statement;
-    if (column.direction
-        && (column.direction->value.size() > 1 || (isPair && (isAllDirections || isStatement))
-            || (isStatement && column.values.size() == 1 && column.direction->value != "-")))
-        return column.direction;
-    // In a statement whose amounts are all positive, two short codes are debit and credit in some language.
-    const bool isShort = std::ranges::all_of(
-        column.values, [](const auto& each) { return each.first.size() <= 2 && !hasDigit(each.first); });
-    if (isStatement && m_profile.hasIgnoreList && !column.isUnrelated && isPair && isShort && !column.aspect)
-        return column.first;
-    return std::nullopt;
+    const std::size_t before = questions.size();
+    const std::string name = inQuotes(column.name), key = exactName(column.name) + "\t";
+    const auto isOpen = [&](const Sighting& seen) {
+        return seen.firstLine > 0 && !balance.covers(seen.firstLine, seen.lastLine);
+    };
+    // No balance precedes the oldest row, so nothing confirms that row's direction.
+    const auto isOpenWord = [&](const Sighting& seen) {
+        return isOpen(seen)
+               || (!hasSigns && seen.lastLine > 0 && seen.firstLine == seen.lastLine
+                   && seen.firstLine == balance.oldestLine());
+    };
+    const auto contradicts = [&](const Sighting& seen) {
+        questions.push_back(question(Kind::Contradiction, key + "contrary " + wordOf(seen.value), seen,
+                                     reason("column_contradicts", name, inQuotes(seen.value))));
+    };
+    if (column.contrary.firstLine > 0)
+        contradicts(column.contrary);
+    if ((!hasSigns || column.use == Use::Remark) && isOpenWord(column.otherDirection))
+        contradicts(column.otherDirection);
+    // Beside the row's own currency column, another one is that of the original amount.
+    if (column.isAllCurrencies && column.otherCurrency.firstLine > 0 && !m_columns.has(Role::Currency))
+        contradicts(column.otherCurrency);
+    if (column.isAllCurrencies && (column.otherCurrency.firstLine == 0 || questions.size() > before))
+        return;
+    if (const Sighting& seen = column.content.number(); isOpen(seen))
+        questions.push_back(question(Kind::Unexplained, key + "numbers", seen,
+                                     reason("column_has_numbers", name, inQuotes(seen.value))));
+    if (const Sighting& seen = column.content.date(); isOpen(seen))
+        questions.push_back(
+            question(Kind::Unexplained, key + "dates", seen, reason("column_has_dates", name, inQuotes(seen.value))));
+    for (const auto& [word, seen] : column.content.words())
+        if (isOpenWord(seen))
+            questions.push_back(question(Kind::Unexplained, key + "word " + word, seen,
+                                         reason("column_has_word", name, inQuotes(seen.value))));
+    if (m_mayBeStatement && column.use == Use::Unknown && isOpen(column.first))
+        questions.push_back(
+            question(Kind::Unexplained, key + "report", column.first, reason("table_may_be_statement", name)));
 }
 
-// An unknown column passes only if it says "approved" on every such row: a decline may be the row without a value.
+// An unknown column passes only if it has a booked word on every such row: a decline may be the row without a value.
 const UnmappedColumns::Column* UnmappedColumns::firstUnread() const
 {
     const auto found = std::ranges::find_if(m_watched, [](const Column& column) {
-        return column.isUnread || (column.isUnknown && column.first && column.hasGaps);
+        return column.isUnread || (column.use == Use::Unknown && column.first.firstLine > 0 && column.hasGaps);
     });
     return found == m_watched.end() ? nullptr : &*found;
 }
@@ -234,23 +205,27 @@ std::string UnmappedColumns::unreadColumn() const
     return column ? column->name : std::string();
 }
 
-void UnmappedColumns::conclude(Proof& proof, bool hasDirections) const
+std::vector<LayoutQuestion> UnmappedColumns::questions(const RunningBalance& balance, bool hasSigns) const
 {
-    std::optional<Doubt> first;
-    std::string name;
-    for (const Column& column : m_watched) {
-        const auto doubt = verdict(column, hasDirections);
-        if (doubt && (!first || doubt->physicalLine < first->physicalLine)) {
-            first = doubt;
-            name = column.name;
-        }
-        if (column.isUnknown && (column.first || !column.name.starts_with('#')))
+    std::vector<LayoutQuestion> asked;
+    for (const auto& [name, seen] : m_respelled)
+        if (!balance.covers(seen.firstLine, seen.lastLine))
+            asked.push_back(question(Kind::Unexplained, exactName(name) + "\tspelling", seen,
+                                     reason("column_respelled", inQuotes(name), inQuotes(seen.value))));
+    for (const Column& column : m_watched)
+        askAbout(column, balance, hasSigns, asked);
+    if (m_difference.firstLine > 0)
+        asked.push_back(question(Kind::Difference, "difference", m_difference,
+                                 reason("difference_unexplained", m_difference.value)));
+    return asked;
+}
+
+void UnmappedColumns::conclude(Proof& proof) const
+{
+    for (const Column& column : m_watched)
+        if (column.use == Use::Unknown && (column.first.firstLine > 0 || !column.name.starts_with('#')))
             proof.note(column.headerLine, reason("column_unknown", column.name));
-    }
-    if (first)
-        proof.refuse(first->physicalLine,
-                     reason("column_unmapped", inQuotes(name), reasonOf(first->aspect), inQuotes(first->value)));
-    else if (const Column* unread = firstUnread())
+    if (const Column* unread = firstUnread())
         proof.note(unread->headerLine, reason("column_blocks_proof", inQuotes(unread->name)));
 }
 
@@ -258,7 +233,7 @@ std::vector<std::string> UnmappedColumns::names() const
 {
     std::vector<std::string> out;
     for (const Column& column : m_watched)
-        if (column.isUnknown && (column.first || !column.name.starts_with('#')))
+        if (column.use == Use::Unknown && (column.first.firstLine > 0 || !column.name.starts_with('#')))
             out.push_back(column.name);
     return out;
 }

@@ -3,7 +3,7 @@
 select f.file_id, f.imported_us, f.name, f.provider, f.day, f.read_count, f.inserted_count + f.known_count as line_count, f.state,
        f.proof, f.consequences, f.imported_by, o.open, o.cases, o.lines, o.difference_minor, o.currency, o.exponent, o.currencies,
        exists (select from console.action_request r
-                where r.kind in ('apply_settlement', 'void_settlement') and r.object_id = f.file_id::text and r.is_open) as has_request
+                where r.kind in ('apply_settlement', 'void_settlement', 'confirm_layout') and r.object_id = f.file_id::text and r.is_open) as has_request
   from console.settlement_file f
  cross join lateral (
        select coalesce(sum(s.times), 0)::bigint as open, coalesce(sum(s.cases), 0)::bigint as cases, coalesce(sum(s.lines), 0)::bigint as lines,

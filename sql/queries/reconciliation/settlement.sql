@@ -51,7 +51,7 @@ select $1, r.record_no, r.physical_line, r.why, r.raw, r.reason::jsonb
 
 -- name: find_provider
 -- Whose file this is: the provider of that name ($1); without one, whose payments its first lines name ($3, $4); else whoever may
--- write so ($2); else any. More than one row: it has to be named, since also a file that tells nothing proves something. The last
+-- write so ($2); else any. More than one row: it has to be named, since also a file that tells nothing proves something. The sixth
 -- column: its lines are payments of another one than was named. Whether its files by this channel ($5) take effect; those that a person's
 -- profile reads do so once a file that this very version ($6) has read was released.
 with told as (
@@ -72,7 +72,8 @@ placed as (
                 when coalesce(v.settlement_profile, $2) = $2 then 3 else 4 end as place
       from tekil.provider v where v.kind <> 'internal')
 select p.provider_id, p.name, p.is_trusted, p.settlement_zone, p.cut_off,
-       exists (select from told) and p.provider_id not in (select t.provider_id from told t)
+       exists (select from told) and p.provider_id not in (select t.provider_id from told t),
+       (select c.time_zone from tekil.ledger_calendar c)
   from placed p
  where p.place = (select min(o.place) from placed o) order by p.name
 
@@ -232,7 +233,7 @@ select last_id, consequence_ids, payment_ids, refund_ids from tekil.find_named_l
 -- quarantined one counts for its own profile only. $5: the sums of the new reading.
 select f.file_id, f.state, f.name, tekil.utc_text(f.imported_at), f.why, f.consequences,
        f.profile = $3 and f.profile_version is not distinct from $4 as is_read_so, f.has_schema27_identity, f.sums = $5::jsonb as has_same_sums,
-       f.reason::text
+       f.reason::text, f.channel = 'command' and exists (select from tekil.layout_question q where q.file_id = f.file_id)
   from tekil.settlement_file f
  where f.provider_id = $1 and f.content_sha256 = $2::bytea
    and (f.state in ('importing', 'imported') or f.state = 'quarantined' and f.profile = $3)
@@ -322,10 +323,10 @@ gone as materialized (select tekil.withdraw_settlement(h.ids, 'its content was r
 turn as (update tekil.settlement_turn t set has_withdrawn = cardinality(h.ids) > 0 from held h where t.provider_id = $1)
 insert into tekil.settlement_file (provider_id, profile, format, kind, name, channel, raw_sha256, content_sha256, content_bytes,
     proof, completeness, findings, sums, read_count, skipped_count, rejected_count, state, why, consequences, imported_by,
-    profile_version, members, reason, imported_at)
+    profile_version, members, reason, imported_at, is_layout_checked)
 select $1, $2, $3, $4, $5, $6, $7::bytea, $8::bytea, $9::bigint, $10, $11, $12::jsonb, $13::jsonb, $14::bigint, $15::bigint,
        $17::bigint, case when $16::text is null then 'importing' else 'quarantined' end, $16, $18, $19, $20::int,
-       $21::jsonb, $22::jsonb, clock_timestamp()
+       $21::jsonb, $22::jsonb, clock_timestamp(), true
   from gone
 returning file_id
 

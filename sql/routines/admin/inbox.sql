@@ -42,7 +42,7 @@ union all
 select k.kind, t.object_id, null::uuid, t.payment_id, t.status, t.opened_at,
        case when t.cause like 'resolve\_many%' and t.currency is not null then console.unresolved_minor(t.object_id::uuid) else t.amount_minor end,
        t.currency, t.provider_id, t.merchant_id, t.reference, null::text, t.cause
-  from unnest('{case,request,payout,file,suggestion,message}'::text[]) k (kind) -- a filter by kind skips the others
+  from unnest('{case,request,payout,file,layout,suggestion,message}'::text[]) k (kind) -- a filter by kind skips the others
  cross join lateral console.waiting_tasks(k.kind) t
 union all
 select k.kind, u.follow_up_id::text, null::uuid, u.payment_id, 'open', u.opened_at,
@@ -148,6 +148,9 @@ begin
         return tekil.note(me, 'payment', (select u.payment_id::text from tekil.follow_up u
                                            where u.follow_up_id = known::bigint), note.note);
     end if;
+    if note.kind = 'layout' then -- its panel is the file's
+        return tekil.note(me, 'file', known, note.note);
+    end if;
     insert into tekil.desk_note (kind, object_id, note, operator_id, at)
     values (note.kind, known, note.note, me.operator_id, clock_timestamp());
     return tekil.answer('done');
@@ -172,6 +175,7 @@ begin
         when 'dispute' then (select d.dispute_id::text from tekil.dispute d where d.dispute_id = tekil.uuid_of(desk_object.object_id))
         when 'payout' then (select p.payout_id::text from tekil.payout p where p.payout_id = tekil.uuid_of(desk_object.object_id))
         when 'file' then (select f.file_id::text from tekil.settlement_file f where f.file_id = number)
+        when 'layout' then (select f.file_id::text from tekil.settlement_file f where f.file_id = number)
         when 'suggestion' then (select s.proposal_id::text from tekil.settlement_proposal s where s.proposal_id = number)
         when 'message' then (select desk_object.object_id from tekil.undelivered_message u
                               where u.state = 'parked' and u.operation_id = tekil.uuid_of(substring(desk_object.object_id from ':(.{36})'))

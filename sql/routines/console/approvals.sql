@@ -213,11 +213,11 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
        -- Names the object for lists, where object_id alone says too little.
        case when r.kind = 'change_operator' and not r.effect ? 'setup'
                 then jsonb_build_object('change', r.evidence -> 'change', 'name', r.effect #> '{after,login}')
-            when r.kind in ('apply_settlement', 'void_settlement') then (
+            when r.kind in ('apply_settlement', 'void_settlement', 'confirm_layout') then (
                 select jsonb_build_object('name', f.name, 'provider', w.name, 'fromUs', (extract(epoch from f.covers_from) * 1000000)::bigint,
                            'toUs', (extract(epoch from f.covers_to) * 1000000)::bigint)
                   from tekil.settlement_file f left join tekil.provider w on w.provider_id = f.provider_id
-                 where f.file_id = case when r.kind in ('apply_settlement', 'void_settlement') then r.object_id::bigint end)
+                 where f.file_id = case when r.kind in ('apply_settlement', 'void_settlement', 'confirm_layout') then r.object_id::bigint end)
             when r.kind in ('resolve_charged', 'resolve_not_charged', 'resolve_authorized') and p.stage is not null
                 then jsonb_strip_nulls(jsonb_build_object('becomes', nullif(r.effect #>> '{after,status}', 'Failed'), 'operation', (
                     select o.kind from tekil.payment_step o

@@ -66,9 +66,10 @@ begin
     when 'payout' then
         deadline := (select (console.due_day(console.banking_day(p.pays_on), 3) + time '23:59:59') at time zone console.business_zone()
                        from tekil.payout p where p.payout_id = id);
-    when 'file' then
+    when 'file', 'layout' then
         request_id := (select q.request_id from tekil.action_request q
-                        where q.kind = 'apply_settlement' and q.object_id = item and q.state in ('pending', 'approved'));
+                        where q.kind in ('apply_settlement', 'confirm_layout') and q.object_id = item
+                          and q.state in ('pending', 'approved') limit 1);
     when 'request' then
         select case q.state when 'pending' then q.expires_at end,
                case q.state when 'pending' then (select max(t.role) from tekil.action_right t where t.kind = q.kind and t.may_decide)
@@ -136,6 +137,15 @@ begin
                 select x.file_id, x.provider_id, x.name, x.imported_at, 'quarantined' from tekil.quarantined_file x
                  where x.imported_at >= greatest(statement_timestamp() - interval '7 days',
                                                  (select d.ends_at from tekil.closed_day d order by d.day desc limit 1))) f;
+    when 'layout' then return query -- until it is confirmed, or a custom profile reads the provider's files instead
+        select distinct x.file_id::text, null::uuid, 'unconfirmed', x.imported_at, null::bigint, null::text,
+               x.provider_id, null::bigint, x.file_name, 'unconfirmed'
+          from tekil.open_layout_question x
+         where x.is_applied
+           and not exists (select from tekil.settlement_file n
+                            where n.provider_id = x.provider_id and n.file_id > x.file_id and n.kind = x.kind
+                              and n.profile_version is not null and n.state = 'imported' and n.consequences <> 'held'
+                              and (n.profile, n.profile_version) is distinct from (x.profile, x.profile_version));
     when 'suggestion' then
         if exists (select from tekil.settlement_proposal o where o.outcome is null) then -- else its costly plan is not needed
             return query

@@ -169,7 +169,7 @@ begin
     with waiting as materialized (
         select * from tekil.waiting_item w
          where w.kind in ('dispute', 'case', 'request', 'payout', 'file', 'suggestion', 'message', 'failed_refund',
-                          'referral')),
+                          'referral', 'layout')),
     suggestion as materialized (
         select w.*, p.case_id, coalesce('payment/' || p.payment_id, 'payout/' || p.payouts[1]) as problem
           from waiting w cross join lateral (select * from tekil.settlement_proposal x
@@ -238,13 +238,15 @@ begin
                                                     where p.operation_id = w.payment_id) then 'dismiss'
                 else k.step end,
            case when w.kind in ('failed_refund', 'referral') then 'payment/' || w.payment_id
+                when w.kind = 'layout' then 'file/' || w.object_id
                 else w.kind || '/' || w.object_id end,
            case w.kind when 'message' then concat_ws('/', 'parked', w.cause, w.merchant_id) end, k.rank,
            w.kind in ('failed_refund', 'referral'), null, null
       from waiting w
       join (values ('payout', 'trace_payout', 5, null), ('file', 'apply_settlement', 1, interval '24 hours'),
                    ('message', 'resend', 5, '72 hours'), ('failed_refund', 'refund_again', 6, '24 hours'),
-                   ('referral', 'answer_support', 7, '4 hours')) k (kind, step, rank, time_allowed) using (kind)
+                   ('referral', 'answer_support', 7, '4 hours'),
+                   ('layout', 'confirm_layout', 5, '72 hours')) k (kind, step, rank, time_allowed) using (kind)
     union all
     select 'request', w.object_id, w.payment_id, w.opened_at, r.expires_at, w.amount_minor, w.currency, w.merchant_id,
            w.provider_id,

@@ -66,7 +66,7 @@ select j.job_id, j.kind, j.upload_id, case when console.reads_customers() then u
        j.provider_id, v.name as provider, j.profile, j.state, j.phase, j.done_bytes, j.total_bytes,
        case when console.reads_customers() then j.result
             when j.kind <> 'survey' and j.draft is null
-            then j.result - array['firstLines', 'rejects', 'findings', 'member', 'members', 'unknownColumns', 'sheet', 'sheets']
+            then j.result - array['firstLines', 'rejects', 'findings', 'member', 'members', 'unknownColumns', 'questions', 'sheet', 'sheets']
                      #- '{import,known}' #- '{import,why}' #- '{import,reason}' end as result,
        case when console.reads_customers() then j.problem end as problem,
        o.login as requested_by, j.requested_at, j.started_at, j.ended_at, j.lease_holder as engine, j.file_id,
@@ -161,3 +161,8 @@ begin
 end
 $$;
 grant execute on function console.upload_drop(uuid, uuid) to tekil_operations;
+
+-- What a settlement file leaves unexplained, until its layout is confirmed.
+create view console.layout_question as
+select o.file_id, o.profile, o.why, o.reason from tekil.open_layout_question o;
+grant select on console.layout_question to tekil_support, tekil_auditor, tekil_admin;

@@ -13,8 +13,8 @@ using namespace tekil::test;
 namespace {
 
 const std::string kHeader = "İşlem Tarihi;İşlem Tipi;Sipariş No;Tutar;Cihaz\n";
-const std::string kFirst = "09.03.2026 10:00;Satış;o1;10,00;T1\n";
-const std::string kSecond = "09.03.2026 11:00;Satış;o2;20,00;T1\n";
+const std::string kFirst = "09.03.2026 10:00;Satış;o1;10,00;T44001\n";
+const std::string kSecond = "09.03.2026 11:00;Satış;o2;20,00;T44001\n";
 
 ImportReport importAsSchema27(SettlementBooks& books, const std::string& content, const std::string& name = "tr-pos",
                               bool hold = false)
@@ -94,7 +94,7 @@ void Schema27ImportsTest::onlyARealChangeIsACorrection()
     SettlementBooks books;
     const auto file = [](const std::string& amount) {
         return "type,provider_reference,operation_id,amount,currency,booked_at,Cihaz\ncharge,B-1,," + amount
-               + ",TRY,2026-03-05T14:07:09Z,T1\n";
+               + ",TRY,2026-03-05T14:07:09Z,T44001\n";
     };
     importAsSchema27(books, file("10.00"), "tekil-bank");
     books.apply();

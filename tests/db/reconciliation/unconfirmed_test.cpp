@@ -37,7 +37,7 @@ private Q_SLOTS:
 
     void anUnknownColumnWithValuesIsNoEvidence()
     {
-        const auto report = m_books->import(extractWith("Not", "", "Kart sahibi vazgeçti"));
+        const auto report = m_books->import(extractWith("Not", "", "Kart sahibi son anda vazgeçti"));
         QCOMPARE(report.file.unreadColumn, "Not");
         QCOMPARE(SettlementBooks::told(report.consequences), "1 unconfirmed_line");
         QCOMPARE(m_books->apply(), "1 unconfirmed_line");
@@ -63,7 +63,7 @@ private Q_SLOTS:
 
     void aLaterFileWithoutTheColumnCompletesIt()
     {
-        m_books->import(extractWith("Kasa", "K1", "K2"));
+        m_books->import(extractWith("Kasa", "K-4401", "K-4402"));
         m_books->apply();
         m_books->import(extractWith("Kart Tipi", "Kredi", "Kredi"));
         QCOMPARE(m_books->apply(), "1 charged");
@@ -80,12 +80,12 @@ private Q_SLOTS:
                       "merchant = 'Sipariş No'\nevent_at = 'İşlem Tarihi'\nstatus = 'Kod'\n[kinds]\nsale = 'Satış'\n",
                 "own.toml"));
         };
-        const std::string extract = extractWith("Kod", "A000", "A116");
+        const std::string extract = extractWith("Kod", "A0000", "A0116");
         m_books->import(extract);
         m_books->apply();
-        const Profile declines = profileWith("booked_words = ['A000']\nrefused_words = ['A116']");
+        const Profile declines = profileWith("booked_words = ['A0000']\nrefused_words = ['A0116']");
         QCOMPARE(m_books->import(extract, {.profile = &declines}).confirmed, 0);
-        const Profile books = profileWith("booked_words = ['A000', 'A116']");
+        const Profile books = profileWith("booked_words = ['A0000', 'A0116']");
         QCOMPARE(m_books->import(extract, {.profile = &books, .channel = Channel::Hand}).confirmed, 0);
         QCOMPARE(m_books->import(extract, {.profile = &books}).confirmed, 1);
         QCOMPARE(m_books->apply(), "1 charged");
@@ -103,7 +103,7 @@ private Q_SLOTS:
     {
         QFETCH(const QString, resolution);
         QFETCH(const QString, expected);
-        m_books->import(extractWith("Kod", "A000", "A116"));
+        m_books->import(extractWith("Kod", "A0000", "A0116"));
         m_books->apply();
         QCOMPARE(m_books->sql("select tekil.end_unknown_payment('" + m_unknown.text() + "', '"
                               + resolution.toStdString() + "', null, 'request 1', 'finance1', clock_timestamp())"),
@@ -119,7 +119,7 @@ private Q_SLOTS:
         const Uuid refund = Uuid::fromText("7d0c3f4e-5a1b-4c2d-8e3f-000000000001").value();
         m_books->refundWhole(refund, 2'500,
                              {.proof = "unknown", .reference = {}, .code = "no_answer", .httpStatus = {}});
-        m_books->import("İşlem Tarihi;İşlem Tipi;Sipariş No;Tutar;Kod\n02.04.2026 09:00;İade;1;25,00;A116\n");
+        m_books->import("İşlem Tarihi;İşlem Tipi;Sipariş No;Tutar;Kod\n02.04.2026 09:00;İade;1;25,00;A0116\n");
         QCOMPARE(m_books->apply(), "1 unconfirmed_line");
         QCOMPARE(m_books->refundStatus(refund), "Unknown");
     }

@@ -28,7 +28,7 @@ private Q_SLOTS:
     {
         const EngineLab lab;
         const std::string rows = textRow({"İşlem Tarihi", "İşlem Tipi", "Sipariş No", "Tutar", "Reyon"})
-                                 + textRow({"19.03.2026", "Satış", "1", "10,00", "Kitap 4"});
+                                 + textRow({"19.03.2026", "Satış", "1", "10,00", "Kitap 4410"});
         const std::string workbook = storedZip(workbookParts({{"March", rows}, {"April", rows}}));
         const QString text = previewOf(lab, workbook, {"--sheet", "April"});
         QVERIFY2(text.contains(u"\nsheet \"April\"\n"), qPrintable(text));

@@ -32,9 +32,6 @@ private Q_SLOTS:
         const std::string sale = "tr-pos unproved; 1 sale; TRY 200.00 ",
                           refund = "tr-pos unproved; 1 refund; TRY -200.00 ";
         const std::string taxed = "Komisyon;BSMV;Net Tutar";
-        summaryRow("no fee column", posExtract("Net Tutar", "Satış;200,00;195,80"), sale + "4.20 195.80");
-        summaryRow("an empty fee", posExtract("Komisyon;Net Tutar", "Satış;200,00;;195,80"), sale + "4.20 195.80");
-        summaryRow("a returned fee", posExtract("Net Tutar", "İade;200,00;195,80"), refund + "-4.20 -195.80");
         summaryRow("no net amount yet", posExtract("Net Tutar", "Satış;200,00;0,00"), sale + "0.00 0.00");
         summaryRow("tax on top", posExtract(taxed, "Satış;200,00;4,00;0,20;195,80"), sale + "4.20 195.80");
         summaryRow("tax included", posExtract(taxed, "Satış;200,00;4,20;0,20;195,80"), sale + "4.20 195.80");
@@ -48,6 +45,27 @@ private Q_SLOTS:
                    "refused: line 2: column \"Net Tutar\": gross 200.00 less fee 4.00 is not net 190.00");
     }
     void fees() { compareSummary(); }
+
+    void aDifferenceIsAFeeOnlyIfSomethingSaysSo()
+    {
+        const auto read = [](const std::string& text, Difference difference = Difference::Unstated) {
+            Profile profile = *shippedProfile("tr-pos");
+            profile.difference = difference;
+            const MemoryFile file(text);
+            const FileReport report = readFile(file.fd(), {.profile = &profile, .limits = {}}).value();
+            const SettlementLine& line = report.firstLines.at(0);
+            return (line.fee ? line.fee->decimal() : "no") + " fee, " + std::to_string(line.reserveMinor) + " reserve, "
+                   + std::to_string(report.questions.size()) + " open";
+        };
+        const std::string bare = posExtract("Net Tutar", "Satış;200,00;195,80");
+        QCOMPARE(read(bare), "4.20 fee, 0 reserve, 1 open");
+        QCOMPARE(read(bare, Difference::Fee), "4.20 fee, 0 reserve, 0 open");
+        QCOMPARE(read(bare, Difference::Reserve), "no fee, 420 reserve, 0 open");
+        QCOMPARE(read(posExtract("Komisyon;Net Tutar", "Satış;200,00;;195,80")), "4.20 fee, 0 reserve, 1 open");
+        QCOMPARE(read(posExtract("Net Tutar", "İade;200,00;195,80")), "-4.20 fee, 0 reserve, 1 open");
+        QCOMPARE(read(posExtract("Masraf;Net Tutar", "İade;200,00;4,20;195,80")), "-4.20 fee, 0 reserve, 0 open");
+        QVERIFY(summaryOfBytes(posExtract("Bloke;Net Tutar", "Satış;200,00;4,20;195,80")).startsWith(u"refused"));
+    }
 
     void aBlockageIsAReserve()
     {

@@ -43,7 +43,7 @@ private Q_SLOTS:
                    "refused: line 2: column \"Tutar\": the amount is missing");
         summaryRow(
             "a value on other rows only",
-            kPosColumns + ";Ek\n02.04.2026;;Satış;51;20,00;\n02.04.2026;;Ücret;;2,00;Aylık\n",
+            kPosColumns + ";Ek\n02.04.2026;;Satış;51;20,00;\n02.04.2026;;Ücret;;2,00;F-2026-04\n",
             "tr-pos unproved; 1 fee; 1 sale; TRY 18.00 0.00 18.00; unknown column: Ek; column \"Ek\" has values "
             "that the profile does not read, so no row completes an Unknown payment or refund; map it or ignore it");
         summaryRow("Adyen's balance currency",

@@ -1,5 +1,6 @@
-// A column or title row that the profile does not read never changes the meaning of a row unnoticed.
+// A column that could change the money is explained, or the table raises a question. A title row may refuse it too.
 #include "tests/support/test_main.h"
+#include "tests/support/workbook_bytes.h"
 #include "tests/unit/reconciliation/table_summary.h"
 
 #include <QTest>
@@ -25,231 +26,182 @@ const std::string kCustom = "separator = \";\"\n"
                             "[kinds]\n"
                             "other = \"sale\"\n";
 
+// A table whose rows still lack the cell of one more column, which is named "X".
+struct Table {
+    std::string header;
+    std::vector<std::string> rows;
+};
+
+const std::string kPos = "İşlem Tarihi;İşlem Tipi;Sipariş No;Tutar";
+const Table kBarePos{kPos, {"05.03.2026;Satış;71;10,00", "05.03.2026;Satış;72;20,00"}};
+const Table kNetPos{kPos + ";Komisyon;Net Tutar",
+                    {"05.03.2026;Satış;71;10,00;1,00;9,00", "05.03.2026;Satış;72;20,00;2,00;18,00"}};
+const Table kDatedPos{kNetPos.header + ";Valör", {kNetPos.rows[0] + ";06.03.2026", kNetPos.rows[1] + ";06.03.2026"}};
+const Table kBareAccount{"Buchungstag;Betrag;Währung", {"05.03.2026;10,00;EUR", "06.03.2026;20,00;EUR"}};
+const Table kBalancedAccount{kBareAccount.header + ";Saldo",
+                             {"05.03.2026;10,00;EUR;110,00", "06.03.2026;-20,00;EUR;90,00"}};
+
+// Repeats the rows for as many cells as there are.
+std::string withColumn(const Table& table, const std::vector<std::string>& cells, const std::string& name = "X")
+{
+    std::string text = table.header + ";" + name + "\n";
+    for (std::size_t row = 0; row < cells.size(); ++row)
+        text += table.rows[row % table.rows.size()] + ";" + cells[row] + "\n";
+    return text;
+}
+
+// The codes of the questions, each once.
+std::string questionsOf(const std::string& bytes)
+{
+    const MemoryFile file(bytes);
+    const auto report = tekil::reconciliation::readFile(file.fd(), {});
+    if (!report || report->rejected > 0)
+        return "unreadable";
+    std::string codes;
+    for (const auto& question : report->questions) {
+        const tekil::Reason* what = &question.what;
+        while (what->code == "at_line" || what->code == "within")
+            what = &what->args.back();
+        if (codes.find(what->code) == std::string::npos)
+            codes += (codes.empty() ? "" : " ") + std::string(what->code);
+    }
+    return codes;
+}
+
 } // namespace
 
 class UnmappedTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void riskyColumnStopsTheImport_data();
-    void riskyColumnStopsTheImport() { compareSummary(); }
-    void harmlessColumnIsReported_data();
-    void harmlessColumnIsReported() { compareSummary(); }
+    void everyKindOfColumnNeedsAnExplanationOrAProof();
+    void freeTextAndIdentifiersNeedNone();
+    void aKnownWordThatContradictsItsRowIsAlwaysAsked();
+    void aProofCoversOnlyItsRows();
+    void aNameCountsWithItsPunctuation();
+    void anArchiveAsksEachQuestionOnce();
+    void theRefusalNamesTheColumnAndValue_data();
+    void theRefusalNamesTheColumnAndValue() { compareSummary(); }
     void mappedColumnDecides_data();
     void mappedColumnDecides() { compareSummary(); }
     void titleRowsCount_data();
     void titleRowsCount() { compareSummary(); }
 };
 
-void UnmappedTest::riskyColumnStopsTheImport_data()
+void UnmappedTest::everyKindOfColumnNeedsAnExplanationOrAProof()
 {
-    addSummaryColumns();
-    summaryRow("a failure under any name",
-               "İşlem Tarihi;İşlem Tipi;Tutar;X1\n"
-               "05.03.2026;Satış;10,00;Başarılı\n"
-               "05.03.2026;Satış;20,00;Başarısız\n",
-               "refused: line 3: column \"X1\" is not in the profile and may carry the status (value \"Başarısız\"); "
-               "map it or ignore it");
-    summaryRow("a code under a name for a status",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Cevap Kodu\n"
-               "05.03.2026;Satış;10,00;00\n"
-               "05.03.2026;Satış;20,00;51\n",
-               "refused: line 3: column \"Cevap Kodu\" is not in the profile and may carry the status (value \"51\"); "
-               "map it or ignore it");
-    summaryRow("a pending row",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Not\n"
-               "05.03.2026;Satış;10,00;\n"
-               "05.03.2026;Satış;20,00;Onay bekliyor\n",
-               "refused: line 3: column \"Not\" is not in the profile and may carry the status (value \"Onay "
-               "bekliyor\"); map it or ignore it");
-    summaryRow("a refund",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Detay\n"
-               "05.03.2026;Satış;10,00;Satış\n"
-               "05.03.2026;Satış;20,00;Kısmi iade\n",
-               "refused: line 3: column \"Detay\" is not in the profile and may carry the type (value \"Kısmi iade\"); "
-               "map it or ignore it");
-    summaryRow("a flag for voids",
-               "İşlem Tarihi;İşlem Tipi;Tutar;İptal mi\n"
-               "05.03.2026;Satış;10,00;Hayır\n"
-               "05.03.2026;Satış;20,00;Evet\n",
-               "refused: line 3: column \"İptal mi\" is not in the profile and may carry the type (value \"Evet\"); "
-               "map it or ignore it");
-    summaryRow("an unknown type code",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Hareket Türü\n"
-               "05.03.2026;Satış;10,00;Satış\n"
-               "05.03.2026;Satış;20,00;R7\n",
-               "refused: line 3: column \"Hareket Türü\" is not in the profile and may carry the type (value \"R7\"); "
-               "map it or ignore it");
-    summaryRow("a currency under any name",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Birim\n"
-               "05.03.2026;Satış;10,00;TL\n"
-               "05.03.2026;Satış;20,00;usd\n",
-               "refused: line 3: column \"Birim\" is not in the profile and may carry the currency (value \"usd\"); "
-               "map it or ignore it");
-    summaryRow("a currency number",
-               "İşlem Tarihi;İşlem Tipi;Tutar;DVZ\n"
-               "05.03.2026;Satış;10,00;TL\n"
-               "05.03.2026;Satış;20,00;840\n",
-               "refused: line 3: column \"DVZ\" is not in the profile and may carry the currency (value \"840\"); map "
-               "it or ignore it");
-    summaryRow("a flag for approval",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Onay\n"
-               "05.03.2026;Satış;10,00;Onaylandı\n"
-               "05.03.2026;Satış;20,00;Hayır\n",
-               "refused: line 3: column \"Onay\" is not in the profile and may carry the status (value \"Hayır\"); map "
-               "it or ignore it");
-    summaryRow("a long message",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Mesaj\n"
-               "05.03.2026;Satış;10,00;\n"
-               "05.03.2026;Satış;20,00;Kart limiti dolduğu için işlem reddedildi\n",
-               "refused: line 3: column \"Mesaj\" is not in the profile and may carry the status (value \"Kart limiti "
-               "dolduğu için işlem reddedildi\"); map it or ignore it");
-    summaryRow("a missing status",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Kart Cevabı\n"
-               "05.03.2026;Satış;10,00;Onay\n"
-               "05.03.2026;Satış;20,00;\n",
-               "refused: line 3: column \"Kart Cevabı\" is not in the profile and may carry the status (value \"\"); "
-               "map it or ignore it");
-    summaryRow("currency numbers under any name",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Birim\n"
-               "05.03.2026;Satış;10,00;949\n"
-               "05.03.2026;Satış;20,00;840\n",
-               "refused: line 2: column \"Birim\" is not in the profile and may carry the currency (value \"949\"); "
-               "map it or ignore it");
-    summaryRow("a failure under a name for the card",
-               "İşlem Tarihi;İşlem Tipi;Tutar;3D Sonucu\n"
-               "05.03.2026;Satış;10,00;Başarılı\n"
-               "05.03.2026;Satış;20,00;Başarısız\n",
-               "refused: line 3: column \"3D Sonucu\" is not in the profile and may carry the status (value "
-               "\"Başarısız\"); map it or ignore it");
-    summaryRow("a currency under a name for the invoice",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Fatura Dövizi\n"
-               "05.03.2026;Satış;10,00;TL\n"
-               "05.03.2026;Satış;20,00;USD\n",
-               "refused: line 3: column \"Fatura Dövizi\" is not in the profile and may carry the currency (value "
-               "\"USD\"); map it or ignore it");
-    summaryRow("a reason for a decline",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Red Nedeni\n"
-               "05.03.2026;Satış;10,00;\n"
-               "05.03.2026;Satış;20,00;Kayıp kart\n",
-               "refused: line 3: column \"Red Nedeni\" is not in the profile and may carry the status (value \"Kayıp "
-               "kart\"); map it or ignore it");
-    summaryRow("another code beside 00",
-               "İşlem Tarihi;İşlem Tipi;Tutar;X\n"
-               "05.03.2026;Satış;10,00;00\n"
-               "05.03.2026;Satış;20,00;51\n",
-               "refused: line 3: column \"X\" is not in the profile and may carry the status (value \"51\"); map it or "
-               "ignore it");
-    summaryRow("any text beside an approval",
-               "İşlem Tarihi;İşlem Tipi;Tutar;X\n"
-               "05.03.2026;Satış;10,00;Onaylandı\n"
-               "05.03.2026;Satış;20,00;Bankanızı arayın\n",
-               "refused: line 3: column \"X\" is not in the profile and may carry the status (value \"Bankanızı "
-               "arayın\"); map it or ignore it");
-    summaryRow("no name",
-               "İşlem Tarihi;İşlem Tipi;Tutar;\n"
-               "05.03.2026;Satış;10,00;\n"
-               "05.03.2026;Satış;20,00;Declined\n",
-               "refused: line 3: column \"#4\" is not in the profile and may carry the status (value \"Declined\"); "
-               "map it or ignore it");
-    summaryRow("a debit letter",
-               "Buchungstag;Betrag;Währung;Kz\n"
-               "05.03.2026;10,00;EUR;H\n"
-               "05.03.2026;20,00;EUR;S\n",
-               "refused: line 3: column \"Kz\" is not in the profile and may carry the direction (value \"S\"); map it "
-               "or ignore it");
-    summaryRow("a sign",
-               "Buchungstag;Betrag;Währung;X\n"
-               "05.03.2026;10,00;EUR;+\n"
-               "05.03.2026;20,00;EUR;-\n",
-               "refused: line 3: column \"X\" is not in the profile and may carry the direction (value \"-\"); map it "
-               "or ignore it");
-    summaryRow("two unknown letters",
-               "Buchungstag;Betrag;Währung;X\n"
-               "05.03.2026;10,00;EUR;P\n"
-               "05.03.2026;20,00;EUR;W\n",
-               "refused: line 2: column \"X\" is not in the profile and may carry the direction (value \"P\"); map it "
-               "or ignore it");
-    summaryRow("an unknown status in a remark",
-               "Buchungstag;Betrag;Währung;Status\n"
-               "05.03.2026;10,00;EUR;gebucht\n"
-               "05.03.2026;20,00;EUR;Stufe 3\n",
-               "refused: line 3: column \"Status\" is not in the profile and may carry the status (value \"Stufe 3\"); "
-               "map it or ignore it");
-    summaryRow("a stored profile",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Sonuç\n"
-               "05.03.2026;Satış;10,00;Başarılı\n"
-               "05.03.2026;Satış;20,00;Red\n",
-               "refused: line 3: column \"Sonuç\" is not in the profile and may carry the status (value \"Red\"); map "
-               "it or ignore it",
-               kCustom);
+    const std::vector<std::pair<std::string, std::vector<std::vector<std::string>>>> contents{
+        {"column_has_numbers", {{"0,00", "1,50"}, {"%2,49", "2,49 %"}, {"-3.10", ""}, {"20", "6"}, {"", "5,00 TL"}}},
+        {"column_has_dates", {{"10.04.2026", ""}, {"2026-04-10 09:00", ""}, {"20260410", ""}, {"10 Nisan 2026", ""}}},
+        {"column_has_word",
+         {{"Money in", "Money out"}, {"", "Avisiert"}, {"Wpływ", "Wypływ"}, {"0000", "0051"}, {"T+1", "T+30"}}}};
+    for (const Table& table : {kBarePos, kNetPos, kDatedPos, kBareAccount, kBalancedAccount}) {
+        for (const auto& [code, columns] : contents) {
+            const bool isProved = table.header == kDatedPos.header || table.header == kBalancedAccount.header
+                                  || (table.header == kNetPos.header && code != "column_has_dates");
+            for (const std::vector<std::string>& cells : columns) {
+                const std::string text = withColumn(table, cells);
+                QVERIFY2(questionsOf(text) == (isProved ? "" : code), (text + questionsOf(text)).c_str());
+            }
+        }
+    }
 }
 
-void UnmappedTest::harmlessColumnIsReported_data()
+void UnmappedTest::freeTextAndIdentifiersNeedNone()
+{
+    std::vector<std::string> towns;
+    for (char letter = 'a'; letter < 'p'; ++letter)
+        towns.push_back(std::string("Town") + letter);
+    const std::vector<std::vector<std::string>> columns{{"", ""},
+                                                        {"0,00", "0"},
+                                                        {"1", "2", "3"},
+                                                        {"09:15", "17:40:05"},
+                                                        {"4410081", "4410081"},
+                                                        {"tr_8108aa", "INV-2026-0071"},
+                                                        {"Invoice 88120 of March", "left with the neighbour next door"},
+                                                        {"Ece Tan", "Can Er", "Ali Su", "Oya Ak"},
+                                                        towns};
+    for (const Table& table : {kBarePos, kBareAccount})
+        for (const std::vector<std::string>& cells : columns)
+            QVERIFY2(questionsOf(withColumn(table, cells)).empty(), withColumn(table, cells).c_str());
+    QCOMPARE(questionsOf(withColumn(kBareAccount, {"Gutschrift", "Dauerauftrag"}, "Buchungstext")), "");
+    const Table withFees{kPos + ";Komisyon", {kBarePos.rows[0] + ";0,20"}};
+    QCOMPARE(questionsOf(withColumn(withFees, {"2,00"}, "Komisyon Oranı")), "");
+    QCOMPARE(questionsOf(withColumn(kBarePos, {"2,00"}, "Komisyon Oranı")), "column_has_numbers");
+    QCOMPARE(questionsOf(withColumn(kBarePos, {"Kredi", "Banka"}, "Kart Tipi")), "");
+}
+
+void UnmappedTest::aKnownWordThatContradictsItsRowIsAlwaysAsked()
+{
+    for (const Table& table : {kBarePos, kDatedPos}) {
+        for (const std::vector<std::string>& cells : std::vector<std::vector<std::string>>{
+                 {"Başarılı", "Başarısız"}, {"", "Beklemede"}, {"Satış", "İade"}, {"TL", "usd"}, {"949", "840"}})
+            QCOMPARE(questionsOf(withColumn(table, cells)), "column_contradicts");
+        for (const std::string agrees : {"Onaylandı", "Satış", "TL"})
+            QCOMPARE(questionsOf(withColumn(table, {agrees, agrees})), "");
+    }
+    QCOMPARE(questionsOf(withColumn(kBareAccount, {"H", "S"})), "column_contradicts");
+    QCOMPARE(questionsOf(withColumn(kBareAccount, {"", "Lastschrift"}, "Buchungstext")), "column_contradicts");
+    QCOMPARE(questionsOf(withColumn(kBareAccount, {"+", "-"})), "column_has_word");
+}
+
+void UnmappedTest::aProofCoversOnlyItsRows()
+{
+    const std::string account = "Buchungstag;Betrag;Währung;Saldo;X\n";
+    const std::string debit = "05.03.2026;950,00;EUR;50,00;Money out\n";
+    const std::string credits = "06.03.2026;10,00;EUR;60,00;Money in\n";
+    QCOMPARE(questionsOf(account + debit + credits), "column_has_word");
+    QCOMPARE(questionsOf(account + credits + debit), "column_has_word");
+    QCOMPARE(questionsOf(account + credits + "07.03.2026;5,00;EUR;65,00;Money in\n"), "");
+    QCOMPARE(questionsOf(withColumn(kBalancedAccount, {"", ""}) + "07.03.2026;5,00;EUR;;Avisiert\n"),
+             "column_has_word");
+    QCOMPARE(questionsOf(withColumn(kDatedPos, {"", ""}) + "05.03.2026;Satış;73;5,00;0,00;5,00;06.03.2026;Döndü\n"),
+             "column_has_word");
+    QCOMPARE(questionsOf(withColumn(kDatedPos, {"", ""}) + "05.03.2026;Satış;73;5,00;1,00;;06.03.2026;0,05\n"),
+             "column_has_numbers");
+}
+
+void UnmappedTest::aNameCountsWithItsPunctuation()
+{
+    for (const char* name : {"Komisyon (%)", "% Komisyon", "Komisyon*"})
+        QCOMPARE(questionsOf(withColumn(kBarePos, {"2,49", "2,49"}, name)), "column_respelled");
+    for (const char* name : {"KOMİSYON", "Komisyon_Tutarı", "Komisyon (TL)"})
+        QCOMPARE(questionsOf(withColumn(kBarePos, {"2,49", "2,49"}, name)), "");
+    QVERIFY(summaryOfBytes(kPos + ";Komisyon (%);Komisyon;Net Tutar\n05.03.2026;Satış;71;200,00;2,00;4,00;196,00\n")
+                .contains(u"TRY 200.00 4.00 196.00"));
+}
+
+void UnmappedTest::anArchiveAsksEachQuestionOnce()
+{
+    const std::string archive = storedZip({{"a.csv", withColumn(kBarePos, {"", ""})},
+                                           {"b.csv", withColumn(kBarePos, {"1,00", ""})},
+                                           {"c.csv", withColumn(kBarePos, {"2,00", ""})}});
+    QCOMPARE(summaryOfBytes(archive).toStdString(),
+             "refused: b.csv: line 2: column \"X\" has an amount or a rate that is not read (\"1,00\"); map the "
+             "columns, or confirm the layout");
+}
+
+void UnmappedTest::theRefusalNamesTheColumnAndValue_data()
 {
     addSummaryColumns();
-    const auto noEvidence = [](const std::string& column) {
-        return "; column \"" + column
-               + "\" has values that the profile does not read, so no row completes an Unknown payment or refund; map "
-                 "it or ignore it";
-    };
-    summaryRow("a branch",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Şube\n"
-               "05.03.2026;Satış;10,00;Kadıköy\n"
-               "05.03.2026;Satış;20,00;Moda\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Şube" + noEvidence("Şube"));
-    summaryRow("values that agree with the rows",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Host Cevap\n"
-               "05.03.2026;Satış;10,00;Onaylandı\n"
-               "05.03.2026;Satış;20,00;00\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Host Cevap");
-    summaryRow("the kind of card",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Kart Türü\n"
-               "05.03.2026;Satış;10,00;Debit\n"
-               "05.03.2026;Satış;20,00;Credit\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Kart Türü" + noEvidence("Kart Türü"));
-    summaryRow("a name",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Müşteri\n"
-               "05.03.2026;Satış;10,00;Ayşe Bekler\n"
-               "05.03.2026;Satış;20,00;S\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Müşteri" + noEvidence("Müşteri"));
-    summaryRow("a cancelled fee",
-               "Buchungstag;Betrag;Währung;Text\n"
-               "05.03.2026;10,00;EUR;Storno\n"
-               "05.03.2026;20,00;EUR;Masraf iptali\n",
-               "statement-csv unproved; 2 entry; EUR 30.00 0.00 30.00; unknown column: Text");
-    summaryRow("an original currency",
-               "Buchungstag;Betrag;Währung;Originalwährung\n"
-               "05.03.2026;10,00;EUR;USD\n"
-               "05.03.2026;20,00;EUR;EUR\n",
-               "statement-csv unproved; 2 entry; EUR 30.00 0.00 30.00; unknown column: Originalwährung");
-    summaryRow("an exchange rate",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Döviz Kuru\n"
-               "05.03.2026;Satış;10,00;1,00\n"
-               "05.03.2026;Satış;20,00;1,00\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Döviz Kuru" + noEvidence("Döviz Kuru"));
-    summaryRow("a word that is also a currency code",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Ürün\n"
-               "05.03.2026;Satış;10,00;Top\n"
-               "05.03.2026;Satış;20,00;Gel\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Ürün" + noEvidence("Ürün"));
-    summaryRow("a direct debit among signed amounts",
-               "Buchungstag;Betrag;Währung;Umsatzart\n"
-               "05.03.2026;10,00;EUR;Lastschrift\n"
-               "05.03.2026;-20,00;EUR;Lastschrift\n",
-               "statement-csv unproved; 2 entry; EUR -10.00 0.00 -10.00; unknown column: Umsatzart");
-    summaryRow("a stored profile",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Şube\n"
-               "05.03.2026;Satış;10,00;A1\n"
-               "05.03.2026;Satış;20,00;A2\n",
-               "custom unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: İşlem Tipi; unknown column: Şube"
-                   + noEvidence("İşlem Tipi"),
-               kCustom);
-    summaryRow("ignored by name, prefix or position",
-               "İşlem Tarihi;İşlem Tipi;Tutar;Sonuç\n"
-               "05.03.2026;Satış;10,00;Başarılı\n"
-               "05.03.2026;Satış;20,00;Red\n",
-               "custom unproved; 2 sale; TRY 30.00 0.00 30.00", "ignore = [\"İşlem T*\", \"#4\"]\n" + kCustom);
+    const std::string advice = "; map the columns, or confirm the layout";
+    summaryRow("a tax without a net amount", withColumn(kBarePos, {"0,00", "1,00"}, "BSMV"),
+               "refused: line 3: column \"BSMV\" has an amount or a rate that is not read (\"1,00\")" + advice);
+    summaryRow("a remark", withColumn(kBareAccount, {"Umsatz gebucht", "Avisiert"}, "Info"),
+               "refused: line 3: column \"Info\" has a value that is not in the profile (\"Avisiert\")" + advice);
+    summaryRow("no name", withColumn(kBarePos, {"K1", "K2"}, ""),
+               "refused: line 2: column \"#5\" has a value that is not in the profile (\"K1\") (open questions: 2)"
+                   + advice);
+    summaryRow("a statement", "İşlem Tarihi;İşlem Tipi;Metin;Tutar\n05.03.2026;Satış;POS 4410088;10,00\n",
+               "refused: line 2: the sales have no reference or fee, so with column \"Metin\" this may be a bank "
+               "statement"
+                   + advice);
+    const std::string declined = withColumn(kBarePos, {"A1", "A2"}, "Sonuç");
+    summaryRow("ignored by name, prefix or position", declined, "custom unproved; 2 sale; TRY 30.00 0.00 30.00",
+               "ignore = [\"İşlem T*\", \"Sonuç\", \"#3\"]\n" + kCustom);
+    summaryRow("an identifier", withColumn(kBarePos, {"4410081", "4410082"}),
+               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: X; column \"X\" has values that the "
+               "profile does not read, so no row completes an Unknown payment or refund; map it or ignore it");
 }
 
 void UnmappedTest::mappedColumnDecides_data()
@@ -277,7 +229,7 @@ void UnmappedTest::mappedColumnDecides_data()
                "statement-csv unproved; 2 entry; EUR -10.00 0.00 -10.00");
     summaryRow("a remark",
                "Buchungstag;Betrag;Währung;Info\n"
-               "05.03.2026;10,00;EUR;Miete\n"
+               "05.03.2026;10,00;EUR;Umsatz gebucht\n"
                "05.03.2026;20,00;EUR;Umsatz vorgemerkt\n",
                "statement-csv unproved; 2 entry; 1 provisional; EUR 30.00 0.00 30.00");
     summaryRow("a currency in the header",

@@ -70,6 +70,7 @@ const char* patternOf(const QString& action)
          QT_TRANSLATE_NOOP("AuditSentence", "%1 marked %2 as failed, based on the provider's stored responses")},
         {u"refund.reevaluate"_s,
          QT_TRANSLATE_NOOP("AuditSentence", "%1 marked %2 as failed, based on the provider's stored responses")},
+        {u"layout.confirm"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 confirmed the layout of the file %2")},
         {u"profile.save"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 saved the settlement profile %2")},
         {u"provider.certify"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 started the certification of %2")},
         {u"provider.certify_result"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 finished the certification of %2")},

@@ -60,7 +60,7 @@ DetailView* InboxDetail::makePanel(const QString& name)
 DetailView* InboxDetail::panelFor(const QString& kind)
 {
     static const QStringList own = u"case suggestion payout file message request outage"_s.split(u' ');
-    const QString name = own.contains(kind) ? kind : u"record"_s;
+    const QString name = own.contains(kind) ? kind : kind == u"layout" ? u"file"_s : u"record"_s;
     if (DetailView* made = m_panels.value(name))
         return made;
     DetailView* view = m_panels[name] = makePanel(name);

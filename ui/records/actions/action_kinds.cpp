@@ -396,6 +396,20 @@ ActionText voidSettlement(const ActionFacts& f)
             .formButton = Text::tr("Request approval")};
 }
 
+ActionText confirmLayout(const ActionFacts& f)
+{
+    return {
+        .name = Text::tr("Confirm file layout"),
+        .effect = Text::tr("Read later files like %1 in the same way, without asking.", "a file").arg(f.object),
+        .summary = Text::tr("confirming the layout of %1", "a file").arg(f.object),
+        .approveButton = Text::tr("Approve the layout"),
+        .formTitle = Text::tr("Request to confirm a layout"),
+        .formSubtitle = Text::tr("%1 from %2. Confirm only if nothing below changes the money. Otherwise upload the "
+                                 "file and map its columns.")
+                            .arg(f.object, f.provider),
+        .formButton = Text::tr("Request approval")};
+}
+
 ActionText closeDay(const ActionFacts& f)
 {
     return {
@@ -505,6 +519,7 @@ const QVector<ActionKind>& actionKinds()
         {u"close_case"_s, Case, false, closeCase},
         {u"apply_settlement"_s, File, false, applySettlement},
         {u"void_settlement"_s, File, false, voidSettlement},
+        {u"confirm_layout"_s, File, false, confirmLayout},
         {u"close_day"_s, Day, false, closeDay},
         {u"journal_entry"_s, Voucher, true, journalEntry},
         {u"change_limit"_s, Limit, false, changeLimit},

@@ -9,6 +9,7 @@
 #include "ui/records/actions/record_changes.h"
 #include "ui/records/actions/setup_text.h"
 #include "ui/records/days/account_names.h"
+#include "ui/records/files/stored_reason.h"
 #include "ui/records/operation/operation.h"
 #include "ui/toolkit/widgets/text/format.h"
 
@@ -84,6 +85,8 @@ public:
             disputeRows(m_effect.value(u"dispute"_s).toObject());
         else if (m_head.kind == u"apply_settlement"_s)
             settlementRows();
+        else if (m_head.kind == u"confirm_layout"_s)
+            m_view.changes << ChangeRow{Words::tr("File layout"), {Words::tr("not confirmed"), Words::tr("confirmed")}};
         else if (m_head.kind == u"force_match"_s && !m_effect.contains(u"payouts"_s))
             matchRows();
         else if (m_head.kind == u"journal_entry"_s)
@@ -102,6 +105,8 @@ public:
         const QJsonArray warnings = m_effect.value(u"warnings"_s).toArray();
         for (const QJsonValue warning : warnings)
             m_view.warnings << warningWords(warning.toString());
+        for (const reconciliation::StoredReason& question : reconciliation::reasonsOf(m_effect.value(u"layout"_s)))
+            m_view.warnings << Words::tr("Approval confirms this for later files too. %1").arg(question.text());
         m_view.warnings << setupNotes(m_effect) << dayCloseNotes(m_effect);
         if (!records.problem.isEmpty())
             m_view.warnings << records.problem;

@@ -16,16 +16,17 @@ struct ItemText {
 
 QStringList itemKinds()
 {
-    return u"payment refund withdrawal dispute case request payout file suggestion message failed_refund referral"_s
+    return u"payment refund withdrawal dispute case request payout file layout suggestion message failed_refund referral"_s
         .split(u' ');
 }
 
 QString itemKindText(const QString& kind)
 {
-    const QStringList texts{ItemText::tr("Payment"), ItemText::tr("Refund"),        ItemText::tr("Withdrawal"),
-                            ItemText::tr("Dispute"), ItemText::tr("Case"),          ItemText::tr("Approval"),
-                            ItemText::tr("Payout"),  ItemText::tr("File"),          ItemText::tr("Suggestion"),
-                            ItemText::tr("Message"), ItemText::tr("Failed refund"), ItemText::tr("From support")};
+    const QStringList texts{ItemText::tr("Payment"),     ItemText::tr("Refund"),  ItemText::tr("Withdrawal"),
+                            ItemText::tr("Dispute"),     ItemText::tr("Case"),    ItemText::tr("Approval"),
+                            ItemText::tr("Payout"),      ItemText::tr("File"),    ItemText::tr("File layout"),
+                            ItemText::tr("Suggestion"),  ItemText::tr("Message"), ItemText::tr("Failed refund"),
+                            ItemText::tr("From support")};
     return texts.value(itemKinds().indexOf(kind), kind);
 }
 

@@ -23,7 +23,7 @@ void requestMatchOf(Session* session, const QString& objectId, const QString& pr
 void requestProposed(Session* session, const Proposal& proposal, QWidget* over, const Requested& then);
 // The latest arrival of a payout that has one.
 void requestTakingBack(Session* session, const PayoutRecord& payout, QWidget* over, const Requested& then);
-// kind: apply_settlement or void_settlement.
+// kind: apply_settlement, void_settlement or confirm_layout.
 void requestOfFile(Session* session, const QString& kind, std::int64_t fileId, const QString& fileName,
                    const QString& provider, QWidget* over, const Requested& then);
 

@@ -74,6 +74,7 @@ void FileDetail::build()
 {
     arrange(m_pages, {{u"payment"_s, tr("Open payment")},
                       {u"release"_s, tr("Request approval…")},
+                      {u"layout"_s, tr("Confirm layout…")},
                       {u"void"_s, tr("Void…")},
                       {u"export"_s, tr("Export")}});
     acts()->button(u"export"_s)->setLineIcon(Icon::Export);
@@ -157,6 +158,10 @@ void FileDetail::showRecord()
         showPending(tr("Posting its fees: %1 of %2 lines.")
                         .arg(formatter().count(*file.postedLines), formatter().count(file.report.inserted)),
                     tr("Its payouts are posted after that."));
+    else if (!file.questions.isEmpty() && !file.requestId.isEmpty())
+        showPending(tr("Pending approval."), {}, file.requestId);
+    else if (!file.questions.isEmpty() && !file.isHeld() && !file.isKeptAside())
+        showPending(tr("Its layout is not confirmed."), file.questions.front().text());
     else if (!file.isHeld() || file.isKeptAside())
         showPending({});
     else if (file.requestId.isEmpty())
@@ -208,17 +213,22 @@ void FileDetail::showActs()
     const bool isHeld = m_record && m_record->isHeld() && m_record->requestId.isEmpty();
     const bool canVoid = m_record && m_record->state == u"imported"_s && !m_record->isHeld()
                          && m_record->requestId.isEmpty() && m_tabs->currentIndex() == ProofTab;
+    const bool canConfirm = m_record && !m_record->questions.isEmpty() && m_record->requestId.isEmpty()
+                            && (!m_record->isHeld() || m_record->isKeptAside());
     const QString blocked = obstacle(false);
     acts()->button(u"payment"_s)->setText(transfers::openLinkText(chosenPayment()));
     acts()->setOffered(u"payment"_s, isList);
     acts()->setAllowed(u"payment"_s, !chosenPayment().isEmpty());
     acts()->setOffered(u"release"_s, isHeld);
     acts()->setObstacle(u"release"_s, blocked);
+    acts()->setOffered(u"layout"_s, canConfirm);
+    acts()->setObstacle(u"layout"_s, blocked);
     acts()->setOffered(u"void"_s, canVoid);
     acts()->setObstacle(u"void"_s, blocked);
     acts()->setOffered(u"export"_s, m_tabs->currentIndex() != ProofTab);
-    acts()->fold({u"release"_s, u"payment"_s, u"void"_s, u"export"_s}, isHeld);
-    acts()->setVisible(m_tabs->currentIndex() != ProofTab || isHeld || canVoid || !acts()->actions().isEmpty());
+    acts()->fold({u"layout"_s, u"release"_s, u"payment"_s, u"void"_s, u"export"_s}, isHeld || canConfirm);
+    acts()->setVisible(m_tabs->currentIndex() != ProofTab || isHeld || canVoid || canConfirm
+                       || !acts()->actions().isEmpty());
 }
 
 void FileDetail::exportRows()
@@ -236,9 +246,11 @@ void FileDetail::exportRows()
 
 void FileDetail::act(const QString& id)
 {
-    if (id == u"release"_s || id == u"void"_s)
-        requestOfFile(session(), id == u"void"_s ? u"void_settlement"_s : u"apply_settlement"_s, m_record->id,
-                      m_record->name, m_record->report.provider, this, [this](const QString&) { refresh(); });
+    static const QHash<QString, QString> requests{
+        {u"release"_s, u"apply_settlement"_s}, {u"void"_s, u"void_settlement"_s}, {u"layout"_s, u"confirm_layout"_s}};
+    if (requests.contains(id))
+        requestOfFile(session(), requests.value(id), m_record->id, m_record->name, m_record->report.provider, this,
+                      [this](const QString&) { refresh(); });
     else if (id == u"export"_s)
         exportRows();
     else if (const QString payment = chosenPayment(); !payment.isEmpty())

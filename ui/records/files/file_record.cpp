@@ -94,6 +94,7 @@ std::optional<FileRecord> fileOf(const Answer& answer)
     record.bytes = row.int64(27);
     if (!row.isNull(29))
         record.postedLines = row.int64(29);
+    record.questions = reasonsOf(jsonIn(row, 30).array());
     FileReport& report = record.report;
     report.provider = row.text(2);
     report.profile = row.text(3);

@@ -51,6 +51,7 @@ struct FileRecord {
     std::optional<std::int64_t> postedLines; // while a large file is being posted
     std::int64_t open = 0;  // what it leaves open
     QString requestId;      // that would release what follows; empty where none is open
+    QList<StoredReason> questions; // about its layout, until that is confirmed
     FileReport report;
     bool isHeld() const { return consequences == QStringLiteral("held"); }
     bool isKeptAside() const { return state == QStringLiteral("quarantined"); }

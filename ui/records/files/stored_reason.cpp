@@ -95,4 +95,13 @@ int StoredReason::line() const
     return earlierRelease.match(m_english).captured(1).toInt();
 }
 
+QList<StoredReason> reasonsOf(const QJsonValue& list)
+{
+    QList<StoredReason> reasons;
+    const QJsonArray items = list.toArray();
+    for (const QJsonValue item : items)
+        reasons << StoredReason(item[u"why"].toString(), item[u"reason"].toObject());
+    return reasons;
+}
+
 } // namespace tekil::ui::reconciliation

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QJsonObject>
+#include <QList>
 #include <QString>
 
 namespace tekil::ui::reconciliation {
@@ -26,5 +27,8 @@ private:
     QString m_english;
     QJsonObject m_coded;
 };
+
+// Of a JSON array of {why, reason}.
+QList<StoredReason> reasonsOf(const QJsonValue& list);
 
 } // namespace tekil::ui::reconciliation

@@ -77,6 +77,7 @@ QString nextStepText(const QString& code)
         {u"close_case"_s, QT_TRANSLATE_NOOP("NextSteps", "Check, then close the case")},
         {u"trace_payout"_s, QT_TRANSLATE_NOOP("NextSteps", "Import the bank statement")},
         {u"apply_settlement"_s, QT_TRANSLATE_NOOP("NextSteps", "Request its approval")},
+        {u"confirm_layout"_s, QT_TRANSLATE_NOOP("NextSteps", "Confirm or map its layout")},
         {u"import_again"_s, QT_TRANSLATE_NOOP("NextSteps", "Import a corrected file")},
         {u"resend"_s, QT_TRANSLATE_NOOP("NextSteps", "Resend")}};
     return texts.contains(code) ? QCoreApplication::translate("NextSteps", texts.value(code)) : QString();

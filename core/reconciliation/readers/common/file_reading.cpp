@@ -9,6 +9,9 @@
 #include "core/reconciliation/readers/common/sniff.h"
 #include "core/reconciliation/readers/common/text_lines.h"
 
+#include <algorithm>
+#include <utility>
+
 namespace tekil::reconciliation {
 
 namespace {
@@ -160,6 +163,7 @@ Result<FileReport> readContent(const Content& content, FileReport report, const 
     report.separator = reader->separator();
     TableFacts facts = reader->tableFacts();
     report.unknownColumns = std::move(facts.unknownColumns);
+    report.questions = std::move(facts.questions);
     report.unreadColumn = std::move(facts.unreadColumn);
     report.failedPayouts = std::move(facts.failedPayouts);
     if (facts.isMonthFirst || profile->monthFirst)
@@ -192,6 +196,14 @@ Result<FileReport> readWorkbook(const OpenContainer& workbook, const ReadingOpti
     return read;
 }
 
+// An archive is confirmed as a whole, so each question is asked once.
+void addQuestions(FileReport& archive, const std::vector<LayoutQuestion>& questions, const std::string& member)
+{
+    for (const LayoutQuestion& question : questions)
+        if (std::ranges::count(archive.questions, question.key, &LayoutQuestion::key) == 0)
+            archive.questions.push_back({question.kind, question.key, reason("within", member, question.what)});
+}
+
 Result<FileReport> readArchive(const OpenContainer& container, const ReadingOptions& options, LineSink* sink)
 {
     FileReport archive = reportOf(container);
@@ -219,6 +231,7 @@ Result<FileReport> readArchive(const OpenContainer& container, const ReadingOpti
                            reason("archive_mixed_profiles", container.member, archive.profile, name, member->profile));
         member->member = name;
         hashes.push_back(member->contentSha256);
+        addQuestions(archive, std::exchange(member->questions, {}), name);
         addMember(archive, *member, options);
     }
     archive.contentSha256 = archiveHash(std::move(hashes));

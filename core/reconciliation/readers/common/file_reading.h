@@ -48,7 +48,8 @@ struct FileReport {
     Completeness completeness = Completeness::Unknown;
     std::optional<Interval> period; // that the file says it covers
     std::vector<Finding> findings;
-    Reason refusal; // why the lines cannot be trusted as read, such as an unmapped status column
+    Reason refusal; // why the lines cannot be trusted as read, such as an ambiguous date format
+    std::vector<LayoutQuestion> questions; // that make a table ambiguous, until its layout is confirmed
     std::vector<std::string> unknownColumns; // that the profile neither maps nor ignores
     std::string unreadColumn; // while there is one, no row is evidence of a charge or a refund
     std::vector<FailedPayout> failedPayouts; // among the skipped rows
@@ -78,7 +79,8 @@ struct ReadingOptions {
 // Lines go to `sink` too, where there is one. Refused: the whole file, and why; RequestInvalid never stands here.
 Result<FileReport> readFile(int fd, const ReadingOptions& options, LineSink* sink = nullptr);
 
-// Refuses a file whose proof fails, or that may have lost a row.
+// Refuses a file whose proof fails, that may have lost a row, or that has a question about a column. A question about
+// gross less net alone does not refuse it: its import is held instead.
 Result<void> acceptable(const FileReport& report);
 
 // One JSON object, raw bytes as text.

@@ -72,6 +72,16 @@ std::string wordOf(std::string_view text)
     return word.empty() ? std::string(trimmed(text)) : word;
 }
 
+std::string exactName(std::string_view text)
+{
+    constexpr std::string_view kPunctuation = R"(!"#$%&'()*+,-./:;<=>?@[\]^`{|}~)";
+    std::string name = folded(text);
+    for (const char c : text)
+        if (kPunctuation.find(c) != std::string_view::npos)
+            name += c;
+    return name;
+}
+
 std::string upperCase(std::string_view text)
 {
     std::string out(text);

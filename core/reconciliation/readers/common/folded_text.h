@@ -13,6 +13,9 @@ std::string folded(std::string_view text);
 // folded(), but a text of signs alone, such as "+" or "+/-", stays as it is.
 std::string wordOf(std::string_view text);
 
+// A column's name with its punctuation, so that "Fee (%)" is not "Fee". Underscores count as spaces.
+std::string exactName(std::string_view text);
+
 std::string upperCase(std::string_view text); // ASCII letters only
 
 bool hasDigit(std::string_view text);

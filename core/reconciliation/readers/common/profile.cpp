@@ -25,8 +25,9 @@ constexpr std::array<std::string_view, kRoles> kRoleNames{"type",          "dire
                                                           "bank",          "end_to_end",   "card",
                                                           "narrative",     "balance",      "payout_amount",
                                                           "payout_date",   "trace",        "reserve",
-                                                          "reserve_until", "deductions",   "remarks"};
-static_assert(kRoleNames.back() == "remarks");
+                                                          "reserve_until", "deductions",   "remarks",
+                                                          "texts"};
+static_assert(kRoleNames.back() == "texts");
 
 constexpr std::array<std::string_view, ControlRule::kFields> kFieldNames{
     "currency", "count", "gross", "gross_credit", "gross_debit", "fee", "fee_credit", "fee_debit", "net", "period"};
@@ -185,8 +186,12 @@ void readColumns(const toml::table& source, Profile& profile, Reason& wrong)
     for (std::size_t role = 0; role < kRoles; ++role) {
         profile.columns[role] = table.words(kRoleNames[role], true);
         profile.labels[role] = table.words(kRoleNames[role], false);
+        for (const std::string& name : profile.labels[role])
+            profile.exactNames.insert(exactName(name));
     }
     profile.fees = table.words("fees", true);
+    for (const std::string& name : table.words("fees", false))
+        profile.exactNames.insert(exactName(name));
     for (const auto& [key, roles] : {std::pair{"required", &profile.required}, std::pair{"one_of", &profile.oneOf},
                                      std::pair{"first_filled", &profile.firstFilled}}) {
         for (const std::string& name : table.words(key, false)) {
@@ -393,6 +398,10 @@ void readMoneyRules(Table& table, Profile& profile)
                       {"letter", SignRule::Letter},
                       {"kind", SignRule::Kind}});
     table.read("fee_negated", profile.feeNegated);
+    choose<Difference>(table, "difference", profile.difference,
+                       {{"fee", Difference::Fee}, {"reserve", Difference::Reserve}});
+    profile.feeRates = table.words("fee_rates", true);
+    profile.localTimes = table.words("local_times", true);
     std::string currency;
     table.read("currency", currency);
     if (!currency.empty()) {

@@ -10,6 +10,7 @@
 #include <array>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -70,9 +71,10 @@ enum class Role : std::uint8_t {
     Reserve,
     ReserveUntil,
     Deduction, // part of the fee where the net amount confirms it
-    Remark // counts as a status where it has a pending or refused word; otherwise checked like an unknown column
+    Remark, // counts as a status where it has a pending or refused word; otherwise checked like an unknown column
+    Text, // free text, which a statement searches for payout references
 };
-inline constexpr std::size_t kRoles = 45;
+inline constexpr std::size_t kRoles = 46;
 std::string_view nameOf(Role role);
 
 // Where the direction of money comes from; never from a word that the profile does not list.
@@ -82,6 +84,9 @@ enum class SignRule : std::uint8_t {
     Letter, // an unsigned number and a column with a debit or credit word
     Kind, // an unsigned number; refunds, chargebacks, fees and payouts are below zero
 };
+
+// What gross less net is, on a row that states no fee.
+enum class Difference : std::uint8_t { Unstated, Fee, Reserve };
 
 // A record that is no line: totals, the end, or something to leave out.
 struct ControlRule {
@@ -146,11 +151,15 @@ struct Profile {
     std::vector<std::string> dates;
     SignRule sign = SignRule::Signed;
     bool feeNegated = false; // costs stand below zero
+    Difference difference = Difference::Unstated;
     std::optional<Currency> currency;
     std::map<std::string, std::string> currencyNames; // "TL" = "TRY"; in upper case
     std::array<std::vector<std::string>, kRoles> columns; // names of each role, folded, the first present counts
     std::vector<std::string> fees; // columns of costs, folded; those present are summed
     std::array<std::vector<std::string>, kRoles> labels; // `columns` as written, for messages
+    std::set<std::string> exactNames; // of `columns` and `fees`, as exactName() gives them
+    std::vector<std::string> feeRates; // columns that are ignored only beside a fee or a net amount, folded
+    std::vector<std::string> localTimes; // columns whose zone the user chose for the export, folded
     std::vector<Role> required;
     std::vector<Role> oneOf; // a file with sales needs one of these columns
     std::vector<Role> firstFilled; // each row takes the first of the role's columns that is not empty

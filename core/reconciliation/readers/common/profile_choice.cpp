@@ -98,7 +98,8 @@ Result<const Profile*> chooseProfile(std::string_view head, const ReadingOptions
         return own;
     // A mapping that was made for this source takes over where the shipped profile falls short.
     const bool isBetter = (*own)->hasIgnoreList && mapped.knowsAllColumns
-                          && (!usual.knowsAllColumns || mapped.rejected < usual.rejected);
+                          && (!usual.knowsAllColumns || mapped.rejected < usual.rejected
+                              || mapped.questions < usual.questions);
     return isBetter ? own : shipped;
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/base/money.h"
 #include "core/base/reason.h"
+#include "core/reconciliation/readers/common/date_rules.h"
 
 #include <cstdint>
 #include <optional>
@@ -92,9 +93,11 @@ struct SettlementLine {
     std::int64_t reserveMinor = 0;
     std::string reserveUntil; // the release date, if stated
     bool isFeeDerived = false, isNetDerived = false; // calculated, so no part of the line's identity
+    bool isFeeAssumed = false; // it is gross less net, and neither a column nor the profile says so
     bool mayBeConverted = false; // its source converts currencies, and the row lacks the customer's amount
     std::string payoutDate; // when the payout that holds this line reaches the bank; no part of its identity
     std::optional<std::int64_t> eventUs; // since 1970, UTC
+    std::optional<CivilTime> localTime;  // as printed, if the file does not say in which zone
     std::string eventText;               // as it stands in the file
     std::string bookingDate, valueDate;  // 2026-03-05
     std::string narrative;

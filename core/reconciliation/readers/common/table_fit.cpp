@@ -60,6 +60,7 @@ TableFit fitOf(std::string_view head, const Profile& profile, bool isSheet)
     const auto reader = makeCsvReader(tried, tally, proof);
     if (reader->read(head) && isWhole)
         (void)reader->finish();
+    fit.questions = static_cast<int>(reader->tableFacts().questions.size());
     return fit;
 }
 

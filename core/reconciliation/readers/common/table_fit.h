@@ -13,7 +13,7 @@ struct TableFit {
     bool knowsAllColumns = false;
     bool hasOwnSeparator = false;
     bool isAsWritten = false; // it also has no more title rows than its `preamble`
-    int lines = 0, rejected = 0; // of the first rows
+    int lines = 0, rejected = 0, questions = 0; // of the first rows
     Reason encodingError; // why the bytes before the header could not be decoded
 };
 

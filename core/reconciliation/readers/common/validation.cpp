@@ -41,6 +41,14 @@ Result<void> acceptable(const FileReport& report)
     if (report.lines == 0 && report.failedPayouts.empty() && !isProved && report.format == FileFormat::Csv
         && isDoubtful)
         return refused(0, reason("no_rows"));
+    const auto asked = std::ranges::find_if(report.questions, [](const LayoutQuestion& question) {
+        return question.kind != LayoutQuestion::Kind::Difference;
+    });
+    if (asked != report.questions.end())
+        return refused(0,
+                       reason("layout_ambiguous", report.questions.size() > 1
+                                                      ? reason("layout_questions", asked->what, report.questions.size())
+                                                      : asked->what));
     return {};
 }
 

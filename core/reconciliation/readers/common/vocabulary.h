@@ -1,5 +1,5 @@
-// What a column name or a cell may mean, in the languages of common bank exports. A hint can stop an import, mark a
-// total or balance row, or suggest a mapping. It never sets a status, sign or type.
+// What a column name or a cell may mean, in the languages of common bank exports. A hint can suggest a mapping, mark a
+// total or balance row, or question a title. It decides nothing about a column, and never sets a status, sign or type.
 #pragma once
 
 #include "core/base/currency.h"

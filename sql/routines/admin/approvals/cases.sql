@@ -239,6 +239,7 @@ begin
            (select t.currency from totals t join tekil.currency u on u.code = t.currency
              group by t.currency, u.exponent order by sum(t.total) / 10::numeric ^ u.exponent desc, t.currency limit 1)
       into look.effect, look.amount_minor, look.currency;
+    look.effect := look.effect || jsonb_strip_nulls(jsonb_build_object('layout', tekil.layout_questions(file.file_id)));
     look.warnings := case when file.proof = 'unproved' then '["unproved"]' else '[]' end::jsonb;
     return look;
 end

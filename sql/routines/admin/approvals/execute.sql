@@ -106,6 +106,7 @@ as $$
         ('journal_entry',        'preview_journal_entry(object_id, evidence)',                       'run_journal_entry(held, posted_by)'),
         ('apply_settlement',     'look_at_settlement(object_id)',                                    'run_settlement(held)'),
         ('void_settlement',      'preview_void(object_id)',                                          'run_void(held, posted_by)'),
+        ('confirm_layout',       'preview_layout(object_id)',                                        'run_layout(held, posted_by)'),
         ('force_match',          'preview_manual_match(object_id, evidence)',                        'run_match(held, posted_by)'),
         ('write_off',            'look_at_write_off(object_id, amount_minor)',                       'run_write_off(held, posted_by)'),
         ('return_charge',        'look_at_closing(kind, object_id, amount_minor)',                   'run_closing(held)'),

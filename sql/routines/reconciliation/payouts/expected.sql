@@ -104,7 +104,8 @@ as $$
 $$;
 grant execute on function tekil.payout_sums(bigint) to tekil_engine;
 
--- The exact subtotals of tekil.payout_sums for these lines of a file, or for all if the ids are null.
+-- The exact subtotals of tekil.payout_sums for these lines of a file, or for all if the ids are null. A line that names its
+-- payout and has no value date has paysOn instead: the payout's date if the file gives it, else the line's own day.
 create or replace function tekil.payout_parts(file_id bigint, line_ids bigint[])
     returns table (provider_id bigint, payout text, merchant_no text, scheme text, currency text, pays_on date, total numeric, is_told boolean)
     language sql stable
@@ -114,7 +115,7 @@ create or replace function tekil.payout_parts(file_id bigint, line_ids bigint[])
 as $$
     select l.provider_id, l.other_refs ->> 'payout' as payout, l.other_refs ->> 'acquirerMerchant' as merchant_no,
            tekil.card_scheme(l.other_refs ->> 'cardBin') as scheme,
-           n.currency, l.value_date as pays_on,
+           n.currency, coalesce(l.value_date, (l.other_refs ->> 'paysOn')::date) as pays_on,
            sum(n.moved - coalesce(e.paid, 0)) + coalesce(sum(l.net_remainder), 0) * 1e-8 as total,
            bool_and(n.moved is not null) as is_told
       from tekil.file_lines(payout_parts.file_id, line_ids) l

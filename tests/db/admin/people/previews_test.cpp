@@ -42,6 +42,8 @@ constexpr const char* kSnapshot = R"(
     union all
     select 'payouts|all|arrived', count(*)::text from tekil.payout_arrival
     union all
+    select 'layout|' || question || '|status', 'confirmed' from tekil.confirmed_layout
+    union all
     select 'days|all|last', coalesce(max(day)::text, '') from tekil.closed_day
     union all
     select concat_ws('|', 'setup', e.noun || ' ' || e.id, s.key), s.value
@@ -124,6 +126,7 @@ QStringList changesOf(const QJsonObject& preview, const QJsonArray& changes, Tre
     const QJsonObject before = preview["before"_L1].toObject(), after = preview["after"_L1].toObject();
     if (after.contains("payouts"_L1))
         lines << u"payouts "_s + after["payouts"_L1].toString();
+    lines += QStringList(preview["layout"_L1].toArray().size(), u"layout status >confirmed"_s);
     if (preview.contains("close"_L1))
         lines << u"closed "_s + preview["close"_L1]["lastDay"_L1].toString();
     if (preview["kind"_L1].toString().startsWith(u"change_"))
@@ -289,6 +292,12 @@ const std::map<std::string, Scene>& scenes()
              const Wanted unknown = s.books.unknown("u", 700);
              return about("void_settlement",
                           s.books.load(bankFile({SettlementBooks::lineOf(unknown, "X-1"), {"X-2", "", 900}})));
+         }},
+        {"confirm_layout",
+         [](Treasury& s) {
+             const auto refused = must(
+                 importInto(s.books, "Buchungstag;Betrag;Währung;X\n02.04.2026;5,00;TRY;Offen\n"));
+             return about("confirm_layout", std::to_string(refused.fileId));
          }},
         {"journal_entry",
          [](Treasury&) {

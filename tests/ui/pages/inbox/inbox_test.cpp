@@ -87,7 +87,7 @@ class InboxTest : public ConsoleTest {
         m_console->settlement().file("day.csv", {{"sale", "", "BNK-4", 57'600}});
         seed().letSendsPass();
     }
-    // Every kind of item, in 13 problems.
+    // Every kind of item, in 14 problems.
     void seedEveryKind() const
     {
         refunded(seed().payment("Completed", "F-1"), 300, "declined");
@@ -111,6 +111,8 @@ class InboxTest : public ConsoleTest {
             {{"sale", twice, sql("select provider_reference from tekil.payment where invoice_id = 'C-1'"), 64'000},
              {"sale", twice, "BNK-SECOND", 64'000}});
         m_console->settlement().file("upload.csv", {{"sale", "", "BNK-5", 100}}, true);
+        sql("select tekil.store_layout_questions(" + file
+            + ", 'tr-pos', '{bsmv}', '{column BSMV has an amount that is not read}', '{null}', null)");
         sql("insert into tekil.payout (payout_id, provider_id, file_id, names, amount_minor, currency, pays_on, "
             "next_at)"
             " values (gen_random_uuid(), 1, "
@@ -154,6 +156,7 @@ private Q_SLOTS:
                           "A message was not delivered: Resend\n"
                           "Customer charged twice: Refund the extra charge\n"
                           "Dispute: Fraud: Respond at the provider\n"
+                          "File layout is not confirmed: Confirm or map its layout\n"
                           "Payout is late: Import the bank statement\n"
                           "Question from support: Answer support\n"
                           "Refund failed: Refund again\n"
@@ -187,7 +190,7 @@ private Q_SLOTS:
     void everyTabCountsItsRowsForEveryRole()
     {
         seedEveryKind();
-        for (const auto& [login, mine] : {std::pair(u"operations1"_s, 12),
+        for (const auto& [login, mine] : {std::pair(u"operations1"_s, 13),
                                           {u"finance1"_s, 1},
                                           {u"support1"_s, 0},
                                           {u"auditor1"_s, 0},
@@ -195,7 +198,7 @@ private Q_SLOTS:
             m_window = m_console->signInAt(u"inbox"_s, login);
             QCOMPARE(page()->scope(), mine > 0 ? Scope::Mine : Scope::All);
             for (const auto& [scope, rows] :
-                 {std::pair(Scope::Mine, mine), {Scope::Others, 13 - mine}, {Scope::All, 13}}) {
+                 {std::pair(Scope::Mine, mine), {Scope::Others, 14 - mine}, {Scope::All, 14}}) {
                 page()->showScope(scope);
                 QCOMPARE(problems().size(), rows);
                 QCOMPARE(page()->tabs()->tabData(static_cast<int>(scope)).toInt(), rows);
@@ -242,6 +245,7 @@ private Q_SLOTS:
                                                       {u"Unknown payment, probably charged"_s, "force_match"},
                                                       {u"Customer charged twice"_s, "refund_charge"},
                                                       {u"Settlement file needs approval"_s, "apply_settlement"},
+                                                      {u"File layout is not confirmed"_s, "confirm_layout"},
                                                       {u"Refund failed"_s, "reverse_payment"},
                                                       {u"Question from support"_s, "reverse_payment"}}) {
             m_window = operations;
@@ -254,7 +258,7 @@ private Q_SLOTS:
                                 sql("select evidence from console.settlement_proposal"));
             QVERIFY2(!requestId.empty(), qPrintable(title));
             QVERIFY2(titled(title).id.isEmpty(), qPrintable(title));
-            QCOMPARE(page()->counts(), (inbox::ProblemCounts{11, 2}));
+            QCOMPARE(page()->counts(), (inbox::ProblemCounts{12, 2}));
             m_window = finance;
             QCOMPARE(titled(title).id, problem.id);
             QCOMPARE(titled(title).step, u"approve"_s);
@@ -307,6 +311,7 @@ private Q_SLOTS:
                                                 {u"refund_again"_s, u"Refund again…"_s},
                                                 {u"approve"_s, u"Approve"_s},
                                                 {u"apply_settlement"_s, u"Request approval…"_s},
+                                                {u"confirm_layout"_s, u"Confirm layout…"_s},
                                                 {u"confirm_match"_s, u"Request match, 576.00 TRY"_s}};
         for (const InboxProblem& problem : problems()) {
             select(problem);
@@ -326,7 +331,7 @@ private Q_SLOTS:
             QVERIFY2(titled(problemTitle(problem)).assignee == u"finance1", qPrintable(problem.id));
         }
         page()->showScope(Scope::Mine);
-        QCOMPARE(problems().size(), 13);
+        QCOMPARE(problems().size(), 14);
         QCOMPARE(m_window->page(), page());
     }
 

@@ -54,7 +54,7 @@ QString InboxProblem::panelId() const
 {
     if (!requestId.isEmpty())
         return requestId;
-    return kind == u"failed_refund" || kind == u"referral" ? id : subjectId;
+    return kind == u"failed_refund" || kind == u"referral" || kind == u"layout" ? id : subjectId;
 }
 
 QStringList InboxProblem::workIds() const
@@ -108,6 +108,7 @@ QString problemTitle(const InboxProblem& problem)
         {u"payout"_s, QT_TRANSLATE_NOOP("ProblemText", "Payout is late")},
         {u"file held"_s, QT_TRANSLATE_NOOP("ProblemText", "Settlement file needs approval")},
         {u"file quarantined"_s, QT_TRANSLATE_NOOP("ProblemText", "Settlement file was quarantined")},
+        {u"layout"_s, QT_TRANSLATE_NOOP("ProblemText", "File layout is not confirmed")},
         {u"message webhook"_s, QT_TRANSLATE_NOOP("ProblemText", "A webhook was not delivered")},
         {u"message"_s, QT_TRANSLATE_NOOP("ProblemText", "A message was not delivered")},
         {u"failed_refund"_s, QT_TRANSLATE_NOOP("ProblemText", "Refund failed")},
