@@ -56,13 +56,13 @@ private Q_SLOTS:
         QCOMPARE(survey.separator, ';');
         QCOMPARE(survey.headerRow, 4);
         QCOMPARE(survey.dataRows, 3);
-        QCOMPARE(rolesOf(survey), "event_at merchant type status gross fees ignore"s);
-        QCOMPARE(valuesOf(survey.columns[2], &SurveyValue::kind), "Satış*2=sale;İade*1=refund;"s);
+        QCOMPARE(rolesOf(survey), "event_at merchant type status ? ? ?"s);
+        QCOMPARE(valuesOf(survey.columns[2], &SurveyValue::kind), "Satış*2=;İade*1=;"s);
         QCOMPARE(valuesOf(survey.columns[3], &SurveyValue::status), "Başarılı*1=booked;Başarısız*1=refused;K7*1=;"s);
         QVERIFY(survey.columns[4].fitsComma && !survey.columns[4].fitsPoint);
         QVERIFY(survey.columns[0].fitsDayFirst && !survey.columns[0].fitsMonthFirst);
         QCOMPARE(survey.sign, SignRule::Kind);
-        QCOMPARE(survey.kind, ReportKind::Settlement);
+        QVERIFY(!survey.kind);
         QCOMPARE(survey.currency, "TRY"s);
         QCOMPARE(survey.titleRows.at(1).label + " " + survey.titleRows.at(1).use, "Döviz Cinsi currency"s);
         QCOMPARE(survey.summaryRows.at(0).label + " " + survey.summaryRows.at(0).use, "Dönem Toplamı total"s);
@@ -74,7 +74,7 @@ private Q_SLOTS:
             "İşlem Tarihi;İşlem Tipi;Tutar;Kart Tipi;3D Sonucu;Fatura Dövizi;X;Y\n"
             "09.03.2026;Satış;1,00;Debit;Başarılı;TL;00;\n"
             "09.03.2026;Satış;2,00;Credit;Başarısız;USD;51;Bu işlem banka tarafından reddedildi\n");
-        QCOMPARE(rolesOf(survey), "event_at type gross ignore ? ? ? ?"s);
+        QCOMPARE(rolesOf(survey), "event_at type ? ? ? ? ? ?"s);
     }
 
     void germanStatementInAnOldCharset()
@@ -82,12 +82,10 @@ private Q_SLOTS:
         const Survey survey = surveyOf("Buchung;Wertstellung;Empf\xE4nger;Verwendungszweck;Umsatz in EUR;S/H\r\n"
                                        "02.03.26;03.03.26;M\xFCller;Miete;900,00;S\r\n"
                                        "04.03.26;04.03.26;Acme;Abrechnung 7;1.200,50;H\r\n");
-        QCOMPARE(rolesOf(survey), "booking_date value_date ignore narrative gross direction"s);
+        QCOMPARE(rolesOf(survey), "booking_date value_date ? narrative ? direction"s);
         QCOMPARE(survey.grid.at(1).at(2), "Müller"s);
         QCOMPARE(valuesOf(survey.columns[5], &SurveyValue::direction), "S*1=debit;H*1=credit;"s);
-        QCOMPARE(survey.kind, ReportKind::Statement);
         QCOMPARE(survey.sign, SignRule::Letter);
-        QCOMPARE(survey.currency, "EUR"s);
     }
 
     void theRunningBalanceIdentifiesUnnamedColumns()
@@ -99,6 +97,46 @@ private Q_SLOTS:
         QCOMPARE(survey.columns[1].name + survey.columns[2].name + survey.columns[3].name, "#2#3#4"s);
         QCOMPARE(survey.sign, SignRule::DebitCredit);
         QCOMPARE(survey.currency, ""s);
+    }
+
+    void onlyTheRowsChooseAmountsAndTypes()
+    {
+        const Survey transfers = surveyOf(
+            "Created,State,Source fee amount,Source amount (after fees),Source currency,Target currency,Exchange rate\n"
+            "2026-03-01,paidout,1.20,100.00,EUR,USD,1.08\n2026-03-02,paidout,2.00,250.00,EUR,GBP,0.85\n");
+        QCOMPARE(rolesOf(transfers), "event_at status ? ? ? ? ?"s);
+        QCOMPARE(valuesOf(transfers.columns[1], &SurveyValue::kind), "paidout*2=;"s);
+        QVERIFY(!transfers.kind);
+
+        const auto report = [](const std::string& deducted, const std::string& sign) {
+            return surveyOf("Day,Kind,P," + deducted + ",Q,Rate\n2026-03-01,Sale,100.00," + sign
+                            + "2.00,98.00,2.0\n2026-03-02,Sale,50.00," + sign + "1.00,49.00,2.0\n");
+        };
+        for (const char* sign : {"", "-"})
+            QCOMPARE(rolesOf(report("Commission", sign)), "event_at type gross fees net ignore"s);
+        QCOMPARE(rolesOf(report("Withheld", "")), "event_at type gross ? net ignore"s);
+        QCOMPARE(valuesOf(report("Fee", "").columns[1], &SurveyValue::kind), "Sale*2=sale;"s);
+        QVERIFY(report("Fee", "").kind == ReportKind::Settlement);
+    }
+
+    void aGeneralProfileChoosesNothingThatAnImportWouldAskAbout()
+    {
+        const SurveyOptions options{.profiles = shippedProfiles(), .preferred = "tr-pos"};
+        QVERIFY(!surveyOf("İşlem Tarihi;İşlem Tipi;Açıklama;Tutar\n09.03.2026;Satış;POS 4410;1,00\n", options).kind);
+        const Survey rate = surveyOf(
+            "İşlem Tarihi;İşlem Tipi;Sipariş No;Tutar;Komisyon (%)\n09.03.2026;Satış;71;1,00;2,49\n", options);
+        QCOMPARE(rolesOf(rate), "event_at type merchant gross ?"s);
+        QVERIFY(rate.kind == ReportKind::Settlement);
+    }
+
+    void everyTextOfAStatementIsSearched()
+    {
+        const Survey survey = surveyOf("Date,Type,Transaction Details,Beschreibung1,Sum,Left\n"
+                                       "2026-03-01,Payment,STRIPE 7UF2K81,Miete,10.00,110.00\n"
+                                       "2026-03-02,Payment,STRIPE 7UF2K82,,20.00,130.00\n"
+                                       "2026-03-03,Fee,Bank,po_6Ke31Tc58,-5.00,125.00\n");
+        QCOMPARE(rolesOf(survey), "event_at texts texts texts gross balance"s);
+        QVERIFY(survey.kind == ReportKind::Statement);
     }
 
     void aLateRowDecidesTheFormats()
@@ -120,7 +158,7 @@ private Q_SLOTS:
     void aSecondStatusColumnIsLeftToTheUser()
     {
         const Survey survey = surveyOf("Date,Amount,Status,Bank says,Card type\n2026-03-01,1.00,Paid,Declined,Debit\n");
-        QCOMPARE(rolesOf(survey), "event_at gross status ? ignore"s);
+        QCOMPARE(rolesOf(survey), "event_at ? status ? ?"s);
     }
 
     void aSavedProfileThatNearlyFitsIsTheStart()
@@ -131,7 +169,7 @@ private Q_SLOTS:
         std::vector<Profile> profiles{readProfile(text, "mine").value()};
         profiles[0].version = 3;
         const Survey survey = surveyOf("R,P,Q,S\n2026-03-01,5,K1,x\n2026-03-01,6,K2,y\n", {.profiles = profiles});
-        QCOMPARE(rolesOf(survey), "event_at gross status ignore"s);
+        QCOMPARE(rolesOf(survey), "event_at gross status ?"s);
         QCOMPARE(valuesOf(survey.columns[2], &SurveyValue::status), "K1*1=booked;K2*1=;"s);
         const auto json = parseJson(surveyJson(survey, text));
         QCOMPARE(json->find("base")->find("settings")->find("booked_words")->text, "K1"s);

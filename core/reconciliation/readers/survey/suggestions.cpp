@@ -4,7 +4,7 @@
 #include "core/reconciliation/readers/common/vocabulary.h"
 #include "core/reconciliation/readers/csv_columns.h"
 #include "core/reconciliation/readers/survey/column_names.h"
-#include "core/reconciliation/readers/survey/running_balance.h"
+#include "core/reconciliation/readers/survey/proved_roles.h"
 #include "core/reconciliation/readers/survey/value_meanings.h"
 
 #include <algorithm>
@@ -39,7 +39,7 @@ std::size_t known(const SurveyColumn& column, std::string SurveyValue::* meaning
 bool contentsAllow(const SurveyColumn& column, std::string_view role)
 {
     if (isAmountRole(role))
-        return column.filled == 0 || isMostly(column.numbers, column);
+        return false; // a name never chooses an amount
     if (isOneOf(role, {"event_at", "booking_date", "value_date", "payout_date", "reserve_until"}))
         return isMostly(column.dates, column);
     if (role == "event_time")
@@ -50,7 +50,7 @@ bool contentsAllow(const SurveyColumn& column, std::string_view role)
     if (role == "acquirer_merchant")
         return column.values.size() == 1;
     return !isOneOf(role, {"type", "status", "direction", "currency", "original_currency", "net_currency",
-                           "fee_currency", "fee_direction", "event_zone", "remarks"});
+                           "fee_currency", "fee_direction", "event_zone", "remarks", "texts"});
 }
 
 // The role of a column that decides what a row does. Values outrank the name: "Type" often holds debit and credit.
@@ -85,14 +85,14 @@ public:
     {
         if (m_survey.base)
             assignFromBase(*m_survey.base);
-        for (const auto& [index, role] : findRunningBalance(m_survey))
-            assign(m_columns[index], role);
+        assignProvedAmounts();
         assignByName(NameMatch::Common);
         assignAspects();
         assignByName(NameMatch::Shipped);
         assignByName(NameMatch::Keyword);
         assignByContents();
         chooseKind();
+        withdrawGuesses();
         chooseSign();
         chooseCurrency();
         ignoreTheRest();
@@ -126,12 +126,31 @@ private:
                 if (std::string& old = m_columns[static_cast<std::size_t>(index)].role; old.empty())
                     old = role;
         };
+        set(known.all(Role::Text), "texts"); // before its role as a remark, which would ask about each word
         for (std::size_t role = 0; role < kRoles; ++role)
             set(known.all(static_cast<Role>(role)), nameOf(static_cast<Role>(role)));
         set(known.fees(), "fees");
+        for (const int index : known.respelled())
+            m_columns[static_cast<std::size_t>(index)].role.clear();
         for (std::size_t i = 0; i < header.size(); ++i)
             if (ignores(base, wordOf(header[i])) || ignores(base, "#" + std::to_string(i + 1)))
                 assign(m_columns[i], "ignore");
+    }
+
+    void assignProvedAmounts()
+    {
+        const auto byBalance = findRunningBalance(m_survey), byFee = findGrossAndNet(m_survey);
+        m_hasBalance = !byBalance.empty();
+        m_hasNet = !byFee.empty();
+        // Where both hold, the balance follows the net amount, which is no statement's single amount.
+        for (const auto& [index, role] : m_hasNet ? byFee : byBalance) {
+            // The rows do not say whether what was deducted is a cost, or only withheld.
+            const auto named = rolesOfName(folded(m_columns[index].header), NameMatch::Keyword);
+            if (role != "fees" || std::ranges::count(named, "fees") > 0)
+                assign(m_columns[index], role);
+            else
+                m_deducted = &m_columns[index];
+        }
     }
 
     void assignByName(NameMatch match)
@@ -170,39 +189,47 @@ private:
 
     void assignByContents()
     {
-        std::vector<SurveyColumn*> amounts;
         for (SurveyColumn& column : m_columns) {
             if (isMostly(column.dates, column) && !columnOf("booking_date"))
                 assign(column, "event_at");
             if (isMostly(column.times, column))
                 assign(column, "event_time");
-            if (column.role.empty() && column.hasFractions && isMostly(column.numbers, column))
-                amounts.push_back(&column);
         }
-        if (amounts.size() == 1)
-            assign(*amounts.front(), "gross");
     }
 
     void chooseKind()
     {
         const Profile* base = m_survey.base;
-        const SurveyColumn* type = columnOf("type");
-        const bool hasSales = type && std::ranges::count(type->values, "sale", &SurveyValue::kind) > 0;
-        const bool isOfCards = hasSales || columnOf("merchant") || columnOf("operation") || columnOf("auth_code")
-                               || columnOf("card") || columnOf("net");
-        const bool isOfAccount = columnOf("balance") || columnOf("gross_debit") || columnOf("booking_date")
-                                 || (!type && !columnOf("fees"));
-        if (base && (base->version > 0 || !columnOf("balance")))
+        // A date, a type and an amount alone fit a general POS profile, but also a bank statement.
+        const bool hasReference = std::ranges::any_of(m_columns, [](const SurveyColumn& column) {
+            return isOneOf(column.role, {"net", "fees", "merchant", "provider", "operation", "auth_code", "rrn"});
+        });
+        if (base && (base->version > 0 || (!m_hasBalance && (hasReference || base->kind == ReportKind::Statement))))
             m_survey.kind = base->kind;
-        else if (isOfAccount && !isOfCards)
-            m_survey.kind = ReportKind::Statement;
+        else if (m_hasBalance != m_hasNet)
+            m_survey.kind = m_hasBalance ? ReportKind::Statement : ReportKind::Settlement;
         if (m_survey.kind != ReportKind::Statement || (base && base->version > 0))
             return;
         if (SurveyColumn* reference = columnOf("provider"); reference && !columnOf("bank"))
             reference->role = "bank";
         // Every row of an account statement is a bank entry, whatever the bank calls it.
         if (SurveyColumn* column = columnOf("type"))
-            column->role = "ignore";
+            column->role = m_hasBalance ? "texts" : "";
+    }
+
+    // A word list may find the column of types, but gives their meanings only where the rows prove a provider's
+    // report. Of several columns of currencies, nothing shows which one is the amount's.
+    void withdrawGuesses()
+    {
+        const auto hasCurrencies = [](const SurveyColumn& column) { return aspectRoleOf(column) == "currency"; };
+        if (SurveyColumn* currency = columnOf("currency");
+            currency && !m_survey.base && std::ranges::count_if(m_columns, hasCurrencies) > 1)
+            currency->role.clear();
+        if (m_hasNet)
+            return;
+        for (SurveyColumn& column : m_columns)
+            for (SurveyValue& value : column.values)
+                value.kind = m_survey.base ? kindInProfile(*m_survey.base, value.text) : std::string();
     }
 
     void chooseSign()
@@ -239,27 +266,43 @@ private:
         m_survey.currency = stated.size() == 1 ? *stated.begin() : std::string();
     }
 
-    // A column that may change what a row does is never ignored by default.
-    // The reader stops on these values under any name, so only the user may ignore their column.
-    static bool mayStopAnImport(const SurveyColumn& column)
+    // A failure or a currency matters even where the amounts add up, or in free text.
+    static bool suggestsOutcome(const SurveyColumn& column)
     {
         return std::ranges::any_of(column.values, [&](const SurveyValue& value) {
             const bool isCode = column.values.size() > 1 && (value.text == "00" || currencyOfNumber(value.text));
-            return isCode || value.status == "refused" || !value.currency.empty() || mentionsFailure(value.text);
+            return isCode || value.status == "refused" || value.status == "pending" || !value.currency.empty()
+                   || mentionsFailure(value.text);
         });
     }
 
+    // Only the user may ignore a column that an import would ask about.
+    bool needsExplanation(const SurveyColumn& column) const
+    {
+        const bool isProved = m_hasBalance != m_hasNet;
+        const bool areDatesProved = isProved && (m_hasBalance || columnOf("value_date"));
+        return &column == m_deducted || suggestsOutcome(column)
+               || (column.content.date().firstLine > 0 && !areDatesProved)
+               || (!isProved && (column.content.number().firstLine > 0 || !column.content.words().empty()));
+    }
+
+    // Any text of a statement may name a payout.
     void ignoreTheRest()
     {
-        for (SurveyColumn& column : m_columns)
-            if (column.role.empty() && !mayStopAnImport(column)
-                && (column.filled == 0 || isAboutSomethingElse(column.header)
-                    || (!hasMeanings(column) && !aspectOfName(column.header))))
-                column.role = "ignore";
+        const bool mayBeStatement = m_survey.kind.value_or(ReportKind::Statement) == ReportKind::Statement;
+        for (SurveyColumn& column : m_columns) {
+            if (!column.role.empty() || needsExplanation(column))
+                continue;
+            const bool isFigures = isMostly(column.dates + column.times, column)
+                                   || (column.hasFractions && isMostly(column.numbers, column));
+            column.role = mayBeStatement && !isFigures ? "texts" : "ignore";
+        }
     }
 
     Survey& m_survey;
     std::vector<SurveyColumn>& m_columns;
+    bool m_hasBalance = false, m_hasNet = false; // what the rows prove
+    const SurveyColumn* m_deducted = nullptr; // gross less net, under a name that suggests no fee
 };
 
 } // namespace

@@ -2,10 +2,12 @@
 // Suggestions only fill the console's form. A file is always read by a profile that a person has confirmed.
 #pragma once
 
+#include "core/reconciliation/readers/column_content.h"
 #include "core/reconciliation/readers/common/profile.h"
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -35,6 +37,7 @@ struct SurveyColumn {
     std::string role; // a key of [columns], or "ignore"; empty: the user must decide
     std::vector<SurveyValue> values;
     bool hasMoreValues = false;
+    ColumnContent content; // as an import would see it, if the column were not mapped
 
     std::int64_t filled = 0, numbers = 0, dates = 0, times = 0; // cells
     std::int64_t typed = 0; // a workbook's number and date cells, which need no format
@@ -71,7 +74,7 @@ struct Survey {
     std::vector<SurveyLabel> titleRows, summaryRows;
 
     const Profile* base = nullptr; // one of SurveyOptions::profiles that nearly fits
-    ReportKind kind = ReportKind::Settlement;
+    std::optional<ReportKind> kind; // none: the user must decide
     SignRule sign = SignRule::Signed;
     std::string currency; // empty: the file does not state it
 };

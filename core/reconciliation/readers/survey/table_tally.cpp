@@ -118,6 +118,8 @@ void TableTally::add(const CsvRecord& record)
         const std::string_view cell = isThere ? trimmed(record.cells[i]) : std::string_view();
         addShape(m_survey.columns[i], cell, isThere && !m_survey.sheets.empty() && !record.quoted[i]);
         addValue(i, cell);
+        if (!isBlank(cell))
+            m_survey.columns[i].content.add(cell, record.physicalLine, m_survey.dataRows, {});
     }
 }
 

@@ -26,12 +26,8 @@ void addFromProfile(SurveyValue& value, const Profile& profile)
         value.direction = "credit";
     else if (isIn(profile.debitWords))
         value.direction = "debit";
-    const auto prefix = std::ranges::find_if(profile.kindPrefixes,
-                                             [&](const auto& entry) { return word.starts_with(entry.first); });
-    if (const auto kind = profile.kinds.find(word); kind != profile.kinds.end())
-        value.kind = nameOf(kind->second);
-    else if (prefix != profile.kindPrefixes.end())
-        value.kind = nameOf(prefix->second);
+    if (std::string kind = kindInProfile(profile, value.text); !kind.empty())
+        value.kind = std::move(kind);
     if (const auto code = profile.currencyNames.find(upperCase(value.text)); code != profile.currencyNames.end())
         value.currency = code->second;
 }
@@ -57,24 +53,21 @@ void addFromVocabulary(SurveyValue& value)
     }
 }
 
-// Only words on which the shipped profiles agree. Short codes mean something else at each source.
-std::string shippedKindOf(const std::string& word)
-{
-    constexpr std::size_t kShortest = 5;
-    std::set<LineKind> kinds;
-    for (const Profile& profile : shippedProfiles())
-        if (const auto kind = profile.kinds.find(word); kind != profile.kinds.end())
-            kinds.insert(kind->second);
-    return kinds.size() == 1 && word.size() >= kShortest ? std::string(nameOf(*kinds.begin())) : std::string();
-}
-
 } // namespace
+
+std::string kindInProfile(const Profile& profile, std::string_view value)
+{
+    const std::string word = wordOf(value);
+    if (const auto kind = profile.kinds.find(word); kind != profile.kinds.end())
+        return std::string(nameOf(kind->second));
+    const auto prefix = std::ranges::find_if(profile.kindPrefixes,
+                                             [&](const auto& entry) { return word.starts_with(entry.first); });
+    return prefix == profile.kindPrefixes.end() ? std::string() : std::string(nameOf(prefix->second));
+}
 
 void addMeanings(SurveyValue& value, const Profile* base)
 {
     addFromVocabulary(value);
-    if (value.kind.empty() && value.status.empty() && value.direction.empty())
-        value.kind = shippedKindOf(folded(value.text));
     if (base)
         addFromProfile(value, *base);
 }

@@ -5,8 +5,11 @@
 
 namespace tekil::reconciliation {
 
-// From the base profile, if any, then the vocabulary, then the shipped profiles. Unknown values keep empty meanings.
+// From the base profile, if any, then the vocabulary. Unknown values keep empty meanings.
 void addMeanings(SurveyValue& value, const Profile* base);
+
+// The kind of line that a profile gives to this value of a type column; empty if it lists none.
+std::string kindInProfile(const Profile& profile, std::string_view value);
 
 // Fills Survey::titleRows, and Survey::currency if they state one.
 void readTitleRows(Survey& survey);

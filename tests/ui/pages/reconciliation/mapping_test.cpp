@@ -108,6 +108,13 @@ private Q_SLOTS:
                                     "06/03/2026 11:00;A-1;İade;Başarılı;250,00;Moda\n");
         QCOMPARE(panel()->acts()->button(u"map"_s)->weight(), Button::Weight::Primary);
         openMapping();
+        // No arithmetic proves the amount or the types, so they are left open.
+        QCOMPARE(m_dialog->grid()->roleField(4)->word() + m_dialog->values()->field(u"Satış"_s)->word(), QString());
+        m_dialog->grid()->roleField(4)->choose(u"gross"_s);
+        m_dialog->grid()->roleField(5)->choose(u"ignore"_s);
+        m_dialog->formats()->field(Place::Kind)->choose(u"settlement"_s);
+        m_dialog->values()->field(u"Satış"_s)->choose(u"sale"_s);
+        m_dialog->values()->field(u"İade"_s)->choose(u"refund"_s);
         ChoiceBox *order = m_dialog->formats()->field(Place::DateOrder), *code = m_dialog->values()->field(u"K7"_s);
         QCOMPARE(order->word() + code->word(), QString());
         QVERIFY(order->accessibleDescription().contains(u"day or the month"_s));
@@ -173,8 +180,7 @@ private Q_SLOTS:
         upload(u"acme.csv"_s,
                "When,Order,Total,Fee,Net,CCY\n2026-03-05,A-1,1000,-30,970,usd\n2026-03-06,A-1,-400,0,-400,usd\n");
         openMapping();
-        QVERIFY(bandText().contains(u"amount column"_s));
-        m_dialog->grid()->roleField(2)->choose(u"gross"_s);
+        QCOMPARE(m_dialog->grid()->roleField(2)->word(), u"gross"_s);
         QCOMPARE(m_dialog->formats()->field(Place::Decimal)->word(), QString());
         m_dialog->formats()->field(Place::Decimal)->choose(u"minor"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_dialog->band()->sentence(), u"2 lines · 6.00 USD · fee 0.30 USD, net 5.70 USD"_s,
@@ -188,6 +194,25 @@ private Q_SLOTS:
         QCOMPARE(lines(), "sale 1000 USD, refund -400 USD");
     }
 
+    void theDifferenceBetweenGrossAndNetIsAsked()
+    {
+        upload(u"pos.csv"_s, "İşlem Tarihi;İşlem Tipi;Sipariş No;Tutar;Net Tutar\n05.03.2026;Satış;A-1;10,00;9,00\n");
+        m_console->window()->resize(1366, 768);
+        openMapping();
+        settle();
+        ChoiceBox* difference = m_dialog->formats()->field(Place::Difference);
+        QVERIFY(difference->isVisible() && difference->word().isEmpty());
+        QVERIFY(bandText().contains(u"difference between amount and net amount"_s));
+        shootScreens(*m_dialog, u"mapping-difference"_s);
+        difference->choose(u"reserve"_s);
+        m_dialog->nameField()->setText(u"pos"_s);
+        saveAndImport(u"Import 1 line"_s);
+        QCOMPARE(m_console->sql("select other_refs ->> 'reserveMinor' from tekil.settlement_line"), "100");
+        QCOMPARE(m_console->sql("select count(fee_minor) from tekil.settlement_line"), "0");
+        upload(u"next.csv"_s, "İşlem Tarihi;İşlem Tipi;Sipariş No;Tutar;Net Tutar\n06.03.2026;Satış;A-2;20,00;18,00\n");
+        QCOMPARE(panel()->report().profile, u"pos"_s);
+    }
+
     void aSheetIsChosenAndMapped()
     {
         const std::string rows = textRow({"Day", "Delta"}) + textRow({"2026-03-05", "-4.50"});
@@ -197,7 +222,9 @@ private Q_SLOTS:
         QCOMPARE(panel()->sheetField()->count(), 3);
         openMapping();
         m_dialog->formats()->sheetField()->choose(u"March"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_dialog->grid()->roleField(1)->word(), u"gross"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_dialog->grid()->roleField(0)->word(), u"event_at"_s, kWait);
+        m_dialog->grid()->roleField(1)->choose(u"gross"_s);
+        m_dialog->formats()->field(Place::Kind)->choose(u"statement"_s);
         QVERIFY(bandText().contains(u"currency"_s));
         m_dialog->formats()->field(Place::Currency)->choose(u"EUR"_s);
         m_dialog->nameField()->setText(u"book"_s);

@@ -31,13 +31,16 @@ FormatsPanel::FormatsPanel(Mapping& mapping, QWidget* parent)
     m_grid->addWidget(new FormRow(tr("Sheet"), m_sheet), 0, 0, Qt::AlignTop);
     m_grid->addWidget(m_headerRow, 0, 1, Qt::AlignTop);
     m_sheet->setEnabled(false);
-    add(tr("Kind of file"), kindChoices(), &Mapping::kind, {});
+    add(tr("Kind of file"), kindChoices(), &Mapping::kind, Place::Kind);
     add(tr("Decimal mark"), decimalChoices(), &Mapping::decimal, Place::Decimal);
     add(tr("Date order"), dateOrderChoices(), &Mapping::dateOrder, Place::DateOrder);
     add(tr("Sign of amounts"), signChoices(), &Mapping::sign, Place::Sign);
     add(tr("Currency"), currencyChoices(), &Mapping::currency, Place::Currency);
     add(tr("Time zone"), zoneChoices(), &Mapping::zone, {});
     add(tr("Sign of fees"), feeSignChoices(), &Mapping::feeSign, Place::FeeSign);
+    // A file has either a fee column or a difference to explain, so their fields share a cell.
+    add(tr("Amount less net amount"), differenceChoices(), &Mapping::difference, Place::Difference);
+    m_fields.back().row->hide();
     m_grid->setRowStretch(m_grid->rowCount(), 1);
     connect(m_sheet, &ChoiceBox::chosen, this, [this](const QString& sheet) { Q_EMIT layoutChosen(sheet, 0); });
     connect(m_header, &ChoiceBox::chosen, this,
@@ -50,7 +53,7 @@ void FormatsPanel::add(const QString& label, const QVector<Choice>& choices, QSt
     const int index = static_cast<int>(m_fields.size());
     auto* box = new ChoiceBox(choices);
     m_fields << Field{box, new FormRow(label, box), choice, place};
-    const int cell = index + 2; // after the sheet and the header row
+    const int cell = index + (place == Place::Difference ? 1 : 2); // after the sheet and the header row
     m_grid->addWidget(m_fields.back().row, cell / kAcross, cell % kAcross, Qt::AlignTop);
     connect(box, &ChoiceBox::chosen, this, [this, index, choice](const QString& word) {
         m_mapping.*choice = word;
@@ -108,6 +111,8 @@ void FormatsPanel::showState(const QVector<MappingGap>& gaps)
     mark(m_headerRow, Place::HeaderRow);
     for (const Field& field : std::as_const(m_fields)) {
         field.box->setWord(m_mapping.*field.choice);
+        if (field.place == Place::FeeSign || field.place == Place::Difference)
+            field.row->setVisible(asksForDifference(m_mapping) == (field.place == Place::Difference));
         mark(field.row, field.place);
     }
     field(Place::FeeSign)->setEnabled(m_mapping.has(u"fees"_s));

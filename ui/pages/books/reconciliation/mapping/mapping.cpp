@@ -121,6 +121,7 @@ Mapping mappingOf(const QJsonObject& survey)
     mapping.baseName = survey[u"base"][u"name"].toString();
     mapping.baseVersion = survey[u"base"][u"version"].toInt();
     mapping.base = survey[u"base"][u"settings"].toObject();
+    mapping.difference = mapping.base.value(u"difference").toString();
     mapping.zone = suggestedZone(mapping);
     mapping.feeSign = fittingFeeSign(mapping);
     chooseFormats(mapping);
@@ -146,9 +147,15 @@ void keepChoices(Mapping& mapping, const Mapping& before)
     if (kept * 2 <= mapping.columns.size())
         return;
     for (const auto choice : {&Mapping::kind, &Mapping::sign, &Mapping::currency, &Mapping::zone, &Mapping::decimal,
-                              &Mapping::dateOrder, &Mapping::feeSign})
+                              &Mapping::dateOrder, &Mapping::feeSign, &Mapping::difference})
         if (!(before.*choice).isEmpty() && (choice != &Mapping::currency || mapping.currency.isEmpty()))
             mapping.*choice = before.*choice;
+}
+
+bool asksForDifference(const Mapping& mapping)
+{
+    const bool hasNet = mapping.has(u"net"_s) || mapping.has(u"net_credit"_s) || mapping.has(u"net_debit"_s);
+    return hasNet && mapping.kind != u"statement"_s && !mapping.has(u"fees"_s);
 }
 
 bool isAmountRole(const QString& role)

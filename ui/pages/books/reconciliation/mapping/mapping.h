@@ -47,6 +47,7 @@ struct Mapping {
     QString kind, sign, currency, zone;
     QString decimal; // ".", "," or "minor" for whole numbers of minor units
     QString feeSign; // of a cost: positive or negative
+    QString difference; // what gross less net is, where no column says so: fee or reserve
     QString dateOrder; // which comes first: day, month or year
 
     // The profile to start from. Its settings are kept where the form has no field for them.
@@ -62,6 +63,9 @@ Mapping mappingOf(const QJsonObject& survey);
 
 // Copies the user's choices to a new survey of the same file, for the columns that both have.
 void keepChoices(Mapping& mapping, const Mapping& before);
+
+// Whether it has a gross and a net amount, and no fee column.
+bool asksForDifference(const Mapping& mapping);
 
 bool isAmountRole(const QString& role);
 bool isDateRole(const QString& role);

@@ -43,6 +43,7 @@ QVector<Choice> roleChoices()
             {u"provider"_s, Text::tr("Provider reference")},
             {u"bank"_s, Text::tr("Bank reference")},
             {u"narrative"_s, Text::tr("Description")},
+            {u"texts"_s, Text::tr("Other text")},
             {u"original"_s, Text::tr("Original charge reference")},
             {u"modification"_s, Text::tr("Refund or line reference")},
             {u"payout"_s, Text::tr("Payout reference")},
@@ -135,6 +136,11 @@ QVector<Choice> signChoices()
 QVector<Choice> feeSignChoices()
 {
     return {{u"positive"_s, Text::tr("A cost is positive")}, {u"negative"_s, Text::tr("A cost is negative")}};
+}
+
+QVector<Choice> differenceChoices()
+{
+    return {{u"fee"_s, Text::tr("Fee")}, {u"reserve"_s, Text::tr("Reserve withheld")}};
 }
 
 QVector<Choice> decimalChoices()

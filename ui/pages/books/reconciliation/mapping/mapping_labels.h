@@ -13,6 +13,7 @@ QVector<Choice> summaryRowChoices();
 QVector<Choice> kindChoices();
 QVector<Choice> signChoices();
 QVector<Choice> feeSignChoices();
+QVector<Choice> differenceChoices();
 QVector<Choice> decimalChoices();
 QVector<Choice> dateOrderChoices();
 QVector<Choice> currencyChoices();

@@ -21,8 +21,8 @@ struct Text {
 
 void checkColumns(const Mapping& mapping, QVector<MappingGap>& gaps)
 {
-    const QStringList repeatable = QStringList{u"ignore"_s, u"fees"_s, u"deductions"_s,
-                                               u"status"_s, u"type"_s, u"remarks"_s}
+    const QStringList repeatable = QStringList{u"ignore"_s, u"fees"_s,    u"deductions"_s, u"status"_s,
+                                               u"type"_s,   u"remarks"_s, u"texts"_s}
                                    + mapping.base[u"columns"][u"first_filled"].toVariant().toStringList();
     for (int i = 0; i < mapping.columns.size(); ++i) {
         const MappedColumn& column = mapping.columns.at(i);
@@ -74,6 +74,10 @@ void checkValues(const Mapping& mapping, QVector<MappingGap>& gaps)
 
 void checkFormats(const Mapping& mapping, QVector<MappingGap>& gaps)
 {
+    if (mapping.kind.isEmpty())
+        gaps << MappingGap{Place::Kind, Text::tr("Choose whether a provider or a bank wrote this file.")};
+    if (asksForDifference(mapping) && mapping.difference.isEmpty())
+        gaps << MappingGap{Place::Difference, Text::tr("Choose what the difference between amount and net amount is.")};
     if (mapping.decimal.isEmpty())
         gaps << MappingGap{Place::Decimal, fittingDecimals(mapping).isEmpty()
                                                ? Text::tr("The amounts use both decimal marks. Choose one.")

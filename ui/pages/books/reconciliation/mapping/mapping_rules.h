@@ -12,10 +12,12 @@ struct MappingGap {
         Column,
         Value,
         Row,
+        Kind,
         Decimal,
         DateOrder,
         Sign,
         FeeSign,
+        Difference,
         Currency
     };
     Place place = Place::Columns;

@@ -87,7 +87,7 @@ void writeColumns(QJsonObject& draft, const Mapping& mapping)
         }
         append(columns, column.role, {column.name});
         // A later file without this column must not be read as if nothing were missing.
-        if (column.role != u"fees"_s && column.role != u"deductions"_s)
+        if (column.role != u"fees"_s && column.role != u"deductions"_s && column.role != u"texts"_s)
             append(columns, u"required"_s, {column.role});
     }
     // Deposits are matched by their booking date.
@@ -220,6 +220,8 @@ QJsonObject draftOf(const Mapping& mapping)
     draft.insert(u"kind", mapping.kind);
     draft.insert(u"sign", mapping.sign);
     draft.insert(u"zone", mapping.zone);
+    if (asksForDifference(mapping))
+        draft.insert(u"difference", mapping.difference);
     if (mapping.sheets.isEmpty() || !draft.contains(u"separator"))
         draft.insert(u"separator", mapping.separator);
     if (draft.contains(u"sheet") && !mapping.sheet.isEmpty())

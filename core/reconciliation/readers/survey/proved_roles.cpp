@@ -1,4 +1,4 @@
-#include "core/reconciliation/readers/survey/running_balance.h"
+#include "core/reconciliation/readers/survey/proved_roles.h"
 
 #include "core/reconciliation/readers/survey/cell_shapes.h"
 
@@ -68,7 +68,44 @@ std::map<std::size_t, std::string_view> explain(const std::vector<Figures>& figu
     return roles;
 }
 
+// Costs have one sign throughout, and are smaller than what is left. That tells the three columns apart.
+bool isGrossLessFee(const Figures& gross, const Figures& fee, const Figures& net)
+{
+    for (const int sign : {1, -1}) {
+        std::size_t row = 0, charged = 0, others = 0;
+        for (; row < gross.size() && gross[row] - sign * fee[row] == net[row]; ++row)
+            if (fee[row] != 0 && gross[row] > 0)
+                ++(sign * fee[row] > 0 && sign * fee[row] < net[row] ? charged : others);
+        if (row == gross.size() && charged > others)
+            return true;
+    }
+    return false;
+}
+
 } // namespace
+
+std::map<std::size_t, std::string_view> findGrossAndNet(const Survey& survey)
+{
+    constexpr std::size_t kMostAmounts = 40; // every three of them are tried
+    const std::vector<Figures> figures = figuresOf(survey);
+    std::vector<std::size_t> amounts;
+    for (std::size_t i = 0; i < figures.size() && amounts.size() < kMostAmounts; ++i)
+        if (std::ranges::any_of(figures[i], [](std::int64_t figure) { return figure != 0; }))
+            amounts.push_back(i);
+    std::map<std::size_t, std::string_view> roles;
+    for (const std::size_t gross : amounts) {
+        for (const std::size_t fee : amounts) {
+            for (const std::size_t net : amounts) {
+                if (!isGrossLessFee(figures[gross], figures[fee], figures[net]))
+                    continue;
+                if (!roles.empty())
+                    return {};
+                roles = {{gross, "gross"}, {fee, "fees"}, {net, "net"}};
+            }
+        }
+    }
+    return roles;
+}
 
 std::map<std::size_t, std::string_view> findRunningBalance(const Survey& survey)
 {
