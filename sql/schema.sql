@@ -926,6 +926,18 @@ CREATE TABLE day_close_sum (
     CONSTRAINT day_close_sum_request_id_fkey FOREIGN KEY (request_id) REFERENCES day_close_progress(request_id) ON DELETE CASCADE
 );
 
+-- A closed day's entries of a clearing or collection account, by figure of the period report. Credits are positive.
+CREATE TABLE day_figure (
+    account_id bigint NOT NULL,
+    day date NOT NULL,
+    figure text NOT NULL,
+    entries bigint NOT NULL,
+    amount_minor numeric NOT NULL,
+    first_at timestamp with time zone NOT NULL,
+    last_at timestamp with time zone NOT NULL,
+    CONSTRAINT day_figure_pkey PRIMARY KEY (account_id, day, figure)
+);
+
 CREATE TABLE day_posting (
     day date NOT NULL,
     kind text NOT NULL,
@@ -941,6 +953,21 @@ CREATE TABLE day_posting (
     CONSTRAINT day_posting_amount_minor_check CHECK (amount_minor > 0::numeric)
 );
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON day_posting FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+
+-- The payouts that were in transit at the end of a closed day.
+CREATE TABLE day_transit (
+    day date NOT NULL,
+    payout_id uuid NOT NULL,
+    provider_id bigint NOT NULL,
+    merchant_id bigint,
+    reference text,
+    sent_on date NOT NULL,
+    pays_on date NOT NULL,
+    amount_minor bigint NOT NULL,
+    currency text NOT NULL,
+    CONSTRAINT day_transit_pkey PRIMARY KEY (day, payout_id)
+);
+CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON day_transit FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 
 CREATE TABLE debt (
     account_id bigint NOT NULL,
@@ -1295,6 +1322,17 @@ CREATE TABLE fetched_row (
     CONSTRAINT fetched_row_pkey PRIMARY KEY (provider_id, digest)
 );
 CREATE INDEX fetched_row_age ON fetched_row USING btree (provider_id, fetched_at);
+
+CREATE TABLE figure_progress (
+    only_row boolean NOT NULL DEFAULT true,
+    -- The closed days up to this one are complete in day_figure and day_transit.
+    summed_day date NOT NULL DEFAULT '-infinity'::date,
+    -- The account of the next day that is being summed, and has been up to summed_until.
+    account_id bigint NOT NULL DEFAULT 0,
+    summed_until timestamp with time zone,
+    CONSTRAINT figure_progress_pkey PRIMARY KEY (only_row),
+    CONSTRAINT figure_progress_only_row_check CHECK (only_row)
+);
 
 CREATE TABLE flow_open (
     operation_id uuid NOT NULL,
@@ -3900,6 +3938,15 @@ CREATE TYPE effect_row AS (
     amount_minor bigint,
     currency text,
     reservation_status text
+);
+
+CREATE TYPE export_request AS (
+    first_day date,
+    last_day date,
+    report text,
+    with_totals boolean,
+    is_summed boolean,
+    chart jsonb
 );
 
 CREATE TYPE finish_row AS (

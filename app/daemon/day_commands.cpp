@@ -8,6 +8,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include <fstream>
+
 namespace tekil::daemon {
 
 namespace {
@@ -16,7 +18,7 @@ struct DayOptions {
     ledger::DayExport wanted{.day = {}, .report = "journal"};
     bool omitsTotals = false;
     std::int64_t limit = 31;
-    std::optional<std::string> zone;
+    std::optional<std::string> zone, chartFile;
 };
 
 Result<void> writeOut(std::string_view text)
@@ -26,11 +28,44 @@ Result<void> writeOut(std::string_view text)
     return {};
 }
 
+// It reads one byte more than a chart may have, so that the database refuses a larger file.
+Result<std::string> readChartFile(const std::string& path)
+{
+    constexpr std::size_t kLargestChart = 65'536;
+    std::ifstream in(path, std::ios::binary);
+    std::string text(kLargestChart + 1, '\0');
+    in.read(text.data(), static_cast<std::streamsize>(text.size()));
+    text.resize(static_cast<std::size_t>(in.gcount()));
+    if (text.empty())
+        return Error{ErrorCode::IoFailed, "the chart " + path + " is empty or cannot be read"};
+    return text;
+}
+
+int printDefaultChart(db::Connection& owner, bool json)
+{
+    if (json)
+        return fail({ErrorCode::InvalidArgument, "the chart has no JSON form"});
+    const auto lines = ledger::defaultChart(owner);
+    if (!lines)
+        return fail(lines.error());
+    std::string text;
+    for (const std::string& line : *lines)
+        text += line + "\r\n";
+    const Result<void> written = writeOut(text);
+    return written ? 0 : fail(written.error());
+}
+
 int printDayExport(db::Connection& owner, const DayOptions& options, bool json)
 {
     ledger::DayExport wanted = options.wanted;
     wanted.withTotals = !options.omitsTotals;
     wanted.asJson = json;
+    if (options.chartFile) {
+        const auto chart = readChartFile(*options.chartFile);
+        if (!chart)
+            return fail(chart.error());
+        wanted.chart = *chart;
+    }
     const std::string opening = R"({"rows":[)";
     bool isFirst = true;
     Result<void> done = ledger::exportDay(owner, wanted, [&](std::string_view line) {
@@ -85,9 +120,14 @@ void addDayCommands(CLI::App& app, const CommandContext& context)
     out->add_option("DAY", options->wanted.day, "YYYY-MM-DD")->required();
     out->add_option("--to", options->wanted.lastDay, "The last day of a range that begins with DAY");
     out->add_option("--report", options->wanted.report, "journal by default")
-        ->check(CLI::IsMember({"trial-balance", "journal", "detailed-journal", "hledger"}));
+        ->check(CLI::IsMember({"trial-balance", "journal", "detailed-journal", "hledger", "period"}));
+    out->add_flag("--sum", options->wanted.isSummed, "Sums the days as one period");
+    out->add_option("--chart", options->chartFile, "A CSV file that maps a journal to your own accounts");
     out->add_flag("--no-totals", options->omitsTotals, "Leaves out the rows with the control totals");
     runs(out, [context, options](db::Connection& owner) { return printDayExport(owner, *options, context.json); });
+
+    CLI::App* chart = day->add_subcommand("chart", "Prints a chart of accounts to edit and pass to export --chart.");
+    runs(chart, [context](db::Connection& owner) { return printDefaultChart(owner, context.json); });
 
     CLI::App* zone = day->add_subcommand("zone", "Shows or changes the time zone of the days that are still open.");
     zone->add_option("ZONE", options->zone, "An IANA name, such as Europe/Istanbul or UTC");

@@ -61,4 +61,10 @@ std::optional<std::int64_t> parseRfc3339(std::string_view text)
     return instant.count();
 }
 
+std::optional<std::int64_t> parseDay(std::string_view text)
+{
+    const auto midnight = parseRfc3339(std::string(text) + "T00:00:00Z");
+    return midnight >= 0 ? midnight : std::nullopt;
+}
+
 } // namespace tekil

@@ -51,6 +51,15 @@ Result<jobs::NextRun> foldAndSeal(const std::shared_ptr<audit::Sealer>& sealer, 
     return outcome;
 }
 
+Result<jobs::NextRun> sumClosedDays(db::Connection& connection)
+{
+    const auto more = connection.run(sql::days::sumClosed);
+    if (!more)
+        return more.error();
+    return more->boolean(0, 0) ? jobs::NextRun(0s) : jobs::NextRun();
+}
+
+// While the check has no step to take, its low-priority connection sums closed days for the period report.
 Result<jobs::NextRun> checkLedger(Uuid instance, std::int64_t& lastProblems, db::Connection& connection)
 {
     const auto began = std::chrono::steady_clock::now();
@@ -62,7 +71,7 @@ Result<jobs::NextRun> checkLedger(Uuid instance, std::int64_t& lastProblems, db:
     if (!rows)
         return rows.error();
     if (rows->count() == 0)
-        return jobs::NextRun();
+        return sumClosedDays(connection);
     const std::int64_t problems = rows->int64(0, 0);
     if (problems > 0 && problems != lastProblems)
         spdlog::critical("ledger integrity check failed: {} problems, the first: {}", problems, rows->text(0, 1));

@@ -2734,6 +2734,30 @@
         <source>account %1 of %2</source>
         <translation>hesap %1 (%2)</translation>
     </message>
+    <message>
+        <source>Currency conversion</source>
+        <translation>Döviz çevrimi</translation>
+    </message>
+    <message>
+        <source>Rounding</source>
+        <translation>Yuvarlama</translation>
+    </message>
+    <message>
+        <source>Top-up or loan</source>
+        <translation>Bakiye yükleme veya kredi</translation>
+    </message>
+    <message>
+        <source>Bank debit of a withdrawal</source>
+        <translation>Para çekmenin banka çıkışı</translation>
+    </message>
+    <message>
+        <source>Another system&apos;s traffic</source>
+        <translation>Başka sistemin işlemi</translation>
+    </message>
+    <message>
+        <source>Journal entry</source>
+        <translation>Yevmiye fişi</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -3662,6 +3686,13 @@
     <message>
         <source>%1 confirmed the layout of the file %2</source>
         <translation>%1 dosya düzenini teyit etti: %2</translation>
+    </message>
+</context>
+<context>
+    <name>BrowseButton</name>
+    <message>
+        <source>Browse…</source>
+        <translation>Gözat…</translation>
     </message>
 </context>
 <context>
@@ -10194,6 +10225,141 @@
     </message>
 </context>
 <context>
+    <name>PeriodReport</name>
+    <message>
+        <source>Opening balance</source>
+        <translation>Açılış bakiyesi</translation>
+    </message>
+    <message>
+        <source>Sales</source>
+        <translation>Satışlar</translation>
+    </message>
+    <message>
+        <source>Refunds</source>
+        <translation>İadeler</translation>
+    </message>
+    <message>
+        <source>Disputes</source>
+        <translation>İtirazlar</translation>
+    </message>
+    <message>
+        <source>Fees</source>
+        <translation>Komisyonlar</translation>
+    </message>
+    <message>
+        <source>Reserves</source>
+        <translation>Rezervler</translation>
+    </message>
+    <message>
+        <source>Conversions</source>
+        <translation>Döviz çevrimleri</translation>
+    </message>
+    <message>
+        <source>Payouts</source>
+        <translation>Hakedişler</translation>
+    </message>
+    <message>
+        <source>Withdrawals</source>
+        <translation>Para çekmeler</translation>
+    </message>
+    <message>
+        <source>Transfers</source>
+        <translation>Virmanlar</translation>
+    </message>
+    <message>
+        <source>Funding and loans</source>
+        <translation>Fonlama ve krediler</translation>
+    </message>
+    <message>
+        <source>Other systems</source>
+        <translation>Diğer sistemler</translation>
+    </message>
+    <message>
+        <source>Adjustments</source>
+        <translation>Düzeltmeler</translation>
+    </message>
+    <message>
+        <source>Debts</source>
+        <translation>Borçlar</translation>
+    </message>
+    <message>
+        <source>Voided files</source>
+        <translation>İptal edilen dosyalar</translation>
+    </message>
+    <message>
+        <source>Closing balance</source>
+        <translation>Kapanış bakiyesi</translation>
+    </message>
+    <message>
+        <source>Held by the provider</source>
+        <translation>Sağlayıcıda duran</translation>
+    </message>
+    <message>
+        <source>Payouts in transit</source>
+        <translation>Yoldaki hakedişler</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Dönem</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Saat dilimi</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Ledger day</source>
+        <translation>Defter günü</translation>
+    </message>
+    <message>
+        <source>Recorded</source>
+        <translation>Kayıt zamanı</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Transaction</source>
+        <translation>İşlem</translation>
+    </message>
+    <message>
+        <source>Invoice or reference</source>
+        <translation>Fatura veya referans</translation>
+    </message>
+    <message>
+        <source>Payout</source>
+        <translation>Hakediş</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>Gönderim</translation>
+    </message>
+    <message>
+        <source>Due</source>
+        <translation>Vade</translation>
+    </message>
+    <message>
+        <source>Figure</source>
+        <translation>Kalem</translation>
+    </message>
+    <message>
+        <source>Entries</source>
+        <translation>Hareket</translation>
+    </message>
+</context>
+<context>
     <name>PreviewColumns</name>
     <message>
         <source>Line</source>
@@ -10697,10 +10863,6 @@
         <translation>Ayrıntılı yevmiye</translation>
     </message>
     <message>
-        <source>Trial balance of each day</source>
-        <translation>Her günün mizanı</translation>
-    </message>
-    <message>
         <source>Journal for hledger</source>
         <translation>hledger için yevmiye</translation>
     </message>
@@ -10723,6 +10885,30 @@
     <message>
         <source>Enter a first and a last day, at most 366 days in all.</source>
         <translation>İlk ve son günü girin; aralık en fazla 366 gün olabilir.</translation>
+    </message>
+    <message>
+        <source>Trial balance</source>
+        <translation>Mizan</translation>
+    </message>
+    <message>
+        <source>Period report of all providers and merchants</source>
+        <translation>Tüm sağlayıcı ve işyerlerinin dönem raporu</translation>
+    </message>
+    <message>
+        <source>Chart of accounts</source>
+        <translation>Hesap planı</translation>
+    </message>
+    <message>
+        <source>Choose a readable CSV file of at most 64 KiB.</source>
+        <translation>En fazla 64 KiB boyutunda, okunabilir bir CSV dosyası seçin.</translation>
+    </message>
+    <message>
+        <source>Sum the days as one period</source>
+        <translation>Günleri tek dönem olarak topla</translation>
+    </message>
+    <message>
+        <source>Your chart of accounts (optional)</source>
+        <translation>Hesap planınız (isteğe bağlı)</translation>
     </message>
 </context>
 <context>
@@ -12402,48 +12588,20 @@
         <translation>Fatura veya referans</translation>
     </message>
     <message>
-        <source>Transfers</source>
-        <translation>Virmanlar</translation>
-    </message>
-    <message>
-        <source>Transferred</source>
-        <translation>Virman tutarı</translation>
-    </message>
-    <message>
-        <source>Withdrawals</source>
-        <translation>Para çekmeler</translation>
-    </message>
-    <message>
-        <source>Withdrawn amount</source>
-        <translation>Çekilen tutar</translation>
-    </message>
-    <message>
-        <source>Returns</source>
-        <translation>Geri dönenler</translation>
-    </message>
-    <message>
-        <source>Returned amount</source>
-        <translation>Geri dönen tutar</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Başarısız</translation>
-    </message>
-    <message>
-        <source>Transfers and withdrawals</source>
-        <translation>Virman ve para çekme</translation>
-    </message>
-    <message>
-        <source>Each merchant&apos;s transfers, withdrawals and returns, by the day of posting.</source>
-        <translation>Muhasebeleştiği güne göre her işyerinin virmanları, para çekmeleri ve geri dönenleri.</translation>
-    </message>
-    <message>
         <source>Settlement file %1</source>
         <translation>Mutabakat dosyası %1</translation>
     </message>
     <message>
         <source>Automatic</source>
         <translation>Otomatik</translation>
+    </message>
+    <message>
+        <source>Period report</source>
+        <translation>Dönem raporu</translation>
+    </message>
+    <message>
+        <source>Sales, refunds, fees and payouts of a provider or a merchant.</source>
+        <translation>Bir sağlayıcının veya işyerinin satışları, iadeleri, komisyonları ve hakedişleri.</translation>
     </message>
 </context>
 <context>
@@ -16429,10 +16587,6 @@
     <message>
         <source>For three decimals, add a zero at the end.</source>
         <translation>Üç ondalık basamak için sona bir sıfır ekleyin.</translation>
-    </message>
-    <message>
-        <source>Browse…</source>
-        <translation>Gözat…</translation>
     </message>
 </context>
 <context>
@@ -22391,16 +22545,36 @@
         <source>Period</source>
         <translation>Dönem</translation>
     </message>
+    <message>
+        <source>Provider or merchant</source>
+        <translation>Sağlayıcı veya işyeri</translation>
+    </message>
+    <message>
+        <source>There is no provider or merchant yet.</source>
+        <translation>Henüz sağlayıcı veya işyeri yok.</translation>
+    </message>
+    <message>
+        <source>Choose a period of 1 to 366 days.</source>
+        <translation>1 ile 366 gün arasında bir dönem seçin.</translation>
+    </message>
+    <message>
+        <source>%1 (provider)</source>
+        <translation>%1 (sağlayıcı)</translation>
+    </message>
+    <message>
+        <source>%1 (merchant)</source>
+        <translation>%1 (işyeri)</translation>
+    </message>
 </context>
 <context>
-    <name>tekil::ui::reports::ReportsPage</name>
-    <message>
-        <source>Could not load the report.</source>
-        <translation>Rapor yüklenemedi.</translation>
-    </message>
+    <name>tekil::ui::reports::ReportPreview</name>
     <message>
         <source>Loading…</source>
         <translation>Yükleniyor…</translation>
+    </message>
+    <message>
+        <source>Could not load the report.</source>
+        <translation>Rapor yüklenemedi.</translation>
     </message>
     <message>
         <source>Nothing to report for these dates.</source>
@@ -22414,6 +22588,9 @@
         <source>Export the report to get all rows and the totals.</source>
         <translation>Tüm satırlar ve toplamlar için raporu dışa aktarın.</translation>
     </message>
+</context>
+<context>
+    <name>tekil::ui::reports::ReportsPage</name>
     <message>
         <source>Rows: %1</source>
         <translation>Satır sayısı: %1</translation>
@@ -22437,6 +22614,18 @@
     <message>
         <source>Reports</source>
         <translation>Raporlar</translation>
+    </message>
+    <message>
+        <source>Export entries</source>
+        <translation>Hareketleri aktar</translation>
+    </message>
+    <message>
+        <source>The opening balance is the sum of all earlier entries. Choose an earlier period to see them.</source>
+        <translation>Açılış bakiyesi, önceki tüm hareketlerin toplamıdır. Bunları görmek için daha önceki bir dönem seçin.</translation>
+    </message>
+    <message>
+        <source>Select a figure to see its entries.</source>
+        <translation>Hareketlerini görmek için bir kalem seçin.</translation>
     </message>
 </context>
 <context>

@@ -1,5 +1,6 @@
 #include "core/admin/setup/days.h"
 
+#include "core/base/digest.h"
 #include "core/db/first_column.h"
 #include "sql_queries.h"
 
@@ -71,7 +72,9 @@ Result<void> exportDay(db::Connection& owner, const DayExport& wanted,
         .add(wanted.report)
         .add(wanted.withTotals)
         .add(wanted.asJson)
-        .add(wanted.lastDay.value_or(wanted.day));
+        .add(wanted.lastDay.value_or(wanted.day))
+        .add(wanted.isSummed)
+        .add(wanted.chart ? std::optional(hex(*wanted.chart)) : std::nullopt);
     if (const auto opened = reading->run(sql::days::openExport, params); !opened)
         return opened.error();
     for (;;) {
@@ -84,6 +87,11 @@ Result<void> exportDay(db::Connection& owner, const DayExport& wanted,
             if (auto written = write(lines->text(row, 0)); !written)
                 return written;
     }
+}
+
+Result<std::vector<std::string>> defaultChart(db::Connection& owner)
+{
+    return db::firstColumn(owner.run(sql::days::defaultChart, {}, db::Mode::Reads));
 }
 
 Result<std::string> ledgerZone(db::Connection& owner)

@@ -61,12 +61,13 @@ Result<void> getAccount(const Context& context)
 
 Result<void> listEntries(const Context& context)
 {
-    const auto page = context.page({"entries", List::Cursor::IdAndLine});
+    static constexpr std::array kPeriod{Filter{"from", Filter::Type::Day}, Filter{"to", Filter::Type::Day}};
+    const auto page = context.page({"entries", List::Cursor::IdAndLine, kPeriod});
     if (!page)
         return page.error();
     db::Params params;
     params.add(context.merchantId()).add(positiveNumberOf(context.path("{accountId}")));
-    params.add(page->after).add(page->number).add(page->limit + 1);
+    params.add(page->filters).add(page->after).add(page->number).add(page->limit + 1);
     return context.sendPage(sql::accounts::entries, params, *page, noSuch("account"));
 }
 

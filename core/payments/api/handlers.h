@@ -38,6 +38,9 @@ Result<void> findOperation(const Context& context);
 // lists.cpp
 Result<void> search(const Context& context); // in the list that the path names
 
+// reports.cpp
+Result<void> getPeriodReport(const Context& context);
+
 // transfers.cpp
 Result<void> createTransfer(const Context& context);
 Result<void> getTransfer(const Context& context);

@@ -76,6 +76,10 @@ Result<std::string> readValue(const Filter& filter, std::string text)
         if (const auto instant = parseRfc3339(text))
             return std::to_string(*instant);
         return wrong(filter.name, "must be an RFC 3339 time, such as 2026-03-05T14:07:09Z");
+    case Filter::Type::Day:
+        if (!parseDay(text))
+            return wrong(filter.name, "must be a day from 1970 on, such as 2026-03-05");
+        break;
     case Filter::Type::Text:
     case Filter::Type::Metadata:
         if (const auto read = payments::checkText(filter.name, text, kLongestText); !read)

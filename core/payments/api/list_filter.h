@@ -9,7 +9,7 @@
 namespace tekil::api {
 
 struct Filter {
-    enum class Type : std::uint8_t { Text, Choice, Id, Number, Instant, Metadata };
+    enum class Type : std::uint8_t { Text, Choice, Id, Number, Instant, Day, Metadata };
 
     std::string_view name; // of Metadata: the prefix of its parameters, with the dot
     Type type = Type::Text;

@@ -25,6 +25,7 @@ constexpr auto kRoutes = std::to_array<Route>({
     {"GET", "/accounts/{accountId}", getAccount},
     {"GET", "/accounts/{accountId}/entries", listEntries},
     {"GET", "/balances", listBalances},
+    {"GET", "/reports/period", getPeriodReport},
     {"GET", "/refunds", search},
     {"GET", "/transfers", search},
     {"GET", "/withdrawals", search},

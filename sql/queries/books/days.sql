@@ -31,11 +31,19 @@ select json_build_object('item', i.item, 'kind', i.kind, 'provider', i.provider,
   from console.day_items($1::date) i order by i.kind, i.since_us, i.item
 
 -- name: open_export
--- Opens the report $2 of the closed days $1 to $5, with control totals if $3, as JSON objects if $4 and otherwise as text.
+-- Opens the report $2 of the closed days $1 to $5, with control totals if $3, as JSON objects if $4 and otherwise as
+-- text. It is summed if $6, and uses the chart file $7 unless that is null.
 declare day_export no scroll cursor for
-select * from tekil.period_export($1::date, $5::date, $2::text, $3::boolean) where not $4::boolean
+with wanted (export) as materialized (
+    select tekil.export_of($1::date, $5::date, $2::text, $3::boolean, $6::boolean,
+                           tekil.read_chart(decode($7::text, 'hex'))))
+select l from wanted w, tekil.export_text(w.export) l where not $4::boolean
 union all
-select j from generate_series(0, $5::date - $1::date) n, tekil.day_export_json($1::date + n, $2::text, $3::boolean) j where $4::boolean
+select j from wanted w, tekil.export_json(w.export) j where $4::boolean
+
+-- name: default_chart
+-- The lines of a chart file to start from.
+select * from tekil.default_chart()
 
 -- name: fetch_export
 -- The next lines of the open export.
@@ -52,3 +60,7 @@ select c.time_zone from tekil.ledger_calendar c
 -- name: note_activity
 -- Notes which providers had payments in the next quarter of an hour. See tekil.note_provider_activity.
 select tekil.note_provider_activity()
+
+-- name: sum_closed
+-- Sums closed days for the period report, for about a second. True if more is left. See tekil.sum_closed_days.
+select tekil.sum_closed_days(25000, '1 second')

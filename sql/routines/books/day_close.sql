@@ -356,8 +356,8 @@ as $$
                   from tekil.day_posting p where p.day = of_day))::text, 'UTF8')), 'hex')
 $$;
 
--- Closed days follow each other without a gap, are locked, and their stored figures and the accounts' totals still
--- equal their entries.
+-- Closed days follow each other without a gap, are locked, and their stored figures, the accounts' totals and the
+-- period report's sums still equal their entries.
 create or replace function tekil.verify_closed_days(start timestamptz) returns table (subject text, problem text)
     language plpgsql stable security definer
     set search_path = pg_catalog
@@ -411,7 +411,9 @@ begin
            tekil.total_before(t.account_id, t.until - interval '1 microsecond') b,
            tekil.sum_account(t.account_id, b.until, t.until) s
      where (t.entries, t.debit_minor, t.credit_minor)
-           <> (b.entries + s.entries, b.debit_minor + s.debit_minor, b.credit_minor + s.credit_minor);
+           <> (b.entries + s.entries, b.debit_minor + s.debit_minor, b.credit_minor + s.credit_minor)
+    union all
+    select * from tekil.verify_day_figures(start);
 end
 $$;
 grant execute on function tekil.verify_closed_days(timestamptz) to tekil_engine;

@@ -1,47 +1,102 @@
--- The rows of the exports of closed days: trial balance, journals and hledger. See export_parts.sql.
+-- The rows of the exports of closed days: trial balance, journals and period report. See export_parts.sql.
 
--- The rows of a closed day's trial balance for tekil.day_export.
-create or replace function tekil.trial_balance_rows(of_day date) returns table (record text, cells text[], row_count bigint)
+-- The rows of the trial balance of one or more closed days.
+create or replace function tekil.trial_balance_rows(first_day date, last_day date)
+    returns table (record text, cells text[], row_count bigint)
     language sql stable rows 50
     set search_path = pg_catalog
 as $$
-    select 'header', '{account_code,account_name,currency,opening_debit,opening_credit,debit,credit,closing_debit,closing_credit}', null::bigint
+    with summed as (
+        select x.account_code, (array_agg(x.account_name order by x.day desc))[1] as account_name, x.currency,
+               coalesce(sum(x.opening_minor) filter (where x.day = first_day), 0) as opening_minor,
+               sum(x.debit_minor) as debit_minor, sum(x.credit_minor) as credit_minor,
+               coalesce(sum(x.closing_minor) filter (where x.day = last_day), 0) as closing_minor
+          from tekil.day_balance x where x.day between first_day and last_day group by x.account_code, x.currency)
+    select 'header', '{account_code,account_name,currency,opening_debit,opening_credit,debit,credit,closing_debit,'
+                     'closing_credit}', null::bigint
     union all
     (select case when b.account_code is null then 'total' else 'line' end,
             array[b.account_code, b.account_name, b.currency,
-                  tekil.decimal_text(sum(greatest(-b.opening_minor, 0)), c.exponent), tekil.decimal_text(sum(greatest(b.opening_minor, 0)), c.exponent),
-                  tekil.decimal_text(sum(b.debit_minor), c.exponent), tekil.decimal_text(sum(b.credit_minor), c.exponent),
-                  tekil.decimal_text(sum(greatest(-b.closing_minor, 0)), c.exponent), tekil.decimal_text(sum(greatest(b.closing_minor, 0)), c.exponent)],
+                  tekil.decimal_text(sum(greatest(-b.opening_minor, 0)), c.exponent),
+                  tekil.decimal_text(sum(greatest(b.opening_minor, 0)), c.exponent),
+                  tekil.decimal_text(sum(b.debit_minor), c.exponent),
+                  tekil.decimal_text(sum(b.credit_minor), c.exponent),
+                  tekil.decimal_text(sum(greatest(-b.closing_minor, 0)), c.exponent),
+                  tekil.decimal_text(sum(greatest(b.closing_minor, 0)), c.exponent)],
             case when b.account_code is null then count(*) end
-       from tekil.day_balance b join tekil.currency c on c.code = b.currency where b.day = of_day
+       from summed b join tekil.currency c on c.code = b.currency
       group by b.currency, c.exponent, rollup ((b.account_code, b.account_name))
       order by b.account_code is null, b.currency collate "C", b.account_code collate "C")
 $$;
 
--- The rows of a closed day's summarized journal for tekil.day_export: one balanced journal for each posting kind and currency.
-create or replace function tekil.journal_rows(of_day date) returns table (record text, cells text[], row_count bigint)
+-- The rows of the summarized journal of one or more closed days: a balanced journal for each posting kind and currency.
+create or replace function tekil.journal_rows(first_day date, last_day date, chart jsonb)
+    returns table (record text, cells text[], row_count bigint)
     language sql stable rows 50
     set search_path = pg_catalog
 as $$
-    select 'header', '{transaction_id,account_code,account_name,description,currency,debit,credit,entries}', null::bigint
+    select 'header', '{transaction_id,account_code,account_name,description,currency,debit,credit,entries}',
+           null::bigint
     union all
     (select case when p.kind is null then 'total' else 'line' end,
-            array[to_char(of_day, 'YYYYMMDD') || '-' || p.kind || '-' || p.currency, p.account_code, b.account_name,
-                  'Tekil ' || tekil.posting_title(p.kind) || ' postings', p.currency,
+            array[p.journal_id, p.account, p.name, 'Tekil ' || tekil.posting_title(p.kind) || ' postings', p.currency,
                   tekil.decimal_text(sum(p.amount_minor) filter (where not p.is_credit), c.exponent),
                   tekil.decimal_text(sum(p.amount_minor) filter (where p.is_credit), c.exponent), sum(p.entries)::text],
             case when p.kind is null then count(*) end
-       from tekil.day_posting p join tekil.day_balance b using (day, account_code, currency) join tekil.currency c on c.code = p.currency
-      where p.day = of_day
-      group by p.currency, c.exponent, rollup ((p.kind, p.is_credit, p.account_code, b.account_name))
-      order by p.kind is null, p.currency collate "C", p.kind collate "C", p.is_credit, p.account_code collate "C")
+       from tekil.journal_sums(first_day, last_day, chart) p join tekil.currency c on c.code = p.currency
+      group by p.currency, c.exponent, rollup ((p.kind, p.journal_id, p.is_credit, p.account, p.name))
+      order by p.kind is null, p.currency collate "C", p.kind collate "C", p.is_credit, p.account collate "C")
+$$;
+
+-- The stored postings of closed days by kind, side and account. The accounts are the chart's, if there is one.
+create or replace function tekil.journal_sums(first_day date, last_day date, chart jsonb)
+    returns table (journal_id text, kind text, currency text, is_credit boolean, account text, name text,
+                   entries numeric, amount_minor numeric)
+    language sql stable rows 50
+    set search_path = pg_catalog
+as $$
+    select concat_ws('-', to_char(nullif(first_day, last_day), 'YYYYMMDD'), to_char(last_day, 'YYYYMMDD'), p.kind,
+                     p.currency),
+           p.kind, p.currency, p.is_credit, coalesce(own ->> 'account', p.account_code),
+           (array_agg(coalesce(own ->> 'name', b.account_name) order by p.day desc))[1], sum(p.entries),
+           sum(p.amount_minor)
+      from tekil.day_posting p join tekil.day_balance b using (day, account_code, currency),
+           tekil.chart_account(chart, p.kind, p.account_code, p.is_credit) own
+     where p.day between first_day and last_day group by 2, 3, 4, 5
+$$;
+
+-- The rows of the period report: one for each provider or merchant and currency that has a balance or an entry.
+create or replace function tekil.period_rows(first_day date, last_day date)
+    returns table (record text, cells text[], row_count bigint)
+    language sql stable rows 50
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    with figures as materialized (
+        select * from tekil.period_report(array(select a.account_id from tekil.report_account a), first_day, last_day))
+    select 'header', '{first_date,owner_type,owner,currency}'::text[] || array_agg(f.figure order by f.place),
+           null::bigint
+      from tekil.report_figure f
+    union all
+    (select 'line',
+            array[to_char(first_day, 'YYYY-MM-DD'), case when a.provider_id is null then 'merchant' else 'provider' end,
+                  coalesce(v.name, m.name), a.currency]
+            || array_agg(tekil.decimal_text(r.amount_minor, c.exponent) order by f.place), null
+       from tekil.report_account a cross join tekil.report_figure f
+       join tekil.currency c on c.code = a.currency
+       left join figures r on (r.account_id, r.figure) = (a.account_id, f.figure)
+       left join tekil.provider v on v.provider_id = a.provider_id
+       left join tekil.merchant m on m.merchant_id = a.merchant_id
+      group by a.account_id, a.provider_id, v.name, m.name, a.currency
+     having bool_or(r.amount_minor <> 0 or r.entries > 0)
+      order by a.provider_id is null, coalesce(v.name, m.name) collate "C", a.currency collate "C")
 $$;
 
 -- The rows of part of a closed day's detailed journal: one for each entry, and in a batch of fees two for each payment.
 -- The totals are those stored at the close, so they also check the lines. Account names are left out, because they can
 -- be changed or erased.
-create or replace function tekil.detailed_rows(closed tekil.closed_day, since timestamptz, until timestamptz)
-    returns table (record text, cells text[], row_count bigint)
+create or replace function tekil.detailed_rows(closed tekil.closed_day, since timestamptz, until timestamptz,
+    chart jsonb) returns table (record text, cells text[], row_count bigint)
     language plpgsql stable rows 1000
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
@@ -54,7 +109,9 @@ begin
     return query
     select 'line',
            array[e.transaction_id::text, coalesce(2 * (f.place - 1) + e.line, e.line)::text,
-                 tekil.utc_text(e.posted_at), e.account_code, e.account_id::text,
+                 tekil.utc_text(e.recorded_at),
+                 coalesce(tekil.chart_account(chart, e.kind, e.account_code, e.amount_minor > 0) ->> 'account',
+                          e.account_code), e.account_id::text,
                  concat('Tekil ', tekil.posting_title(e.kind), ' of payment ' || coalesce(f.payment_id, e.operation_id),
                         case e.kind when 'withdrawal_return' then (
                             select ' of withdrawal ' || p.withdrawal_id from tekil.withdrawal_posting p
@@ -88,56 +145,6 @@ begin
 end
 $$;
 
--- Part of a closed day as an hledger journal: its opening balances if asked, every transaction, and at its end the
--- stored closing balances as assertions.
-create or replace function tekil.hledger_part(closed tekil.closed_day, with_opening boolean, since timestamptz,
-    until timestamptz) returns setof text
-    language plpgsql stable rows 1000
-    set search_path = pg_catalog
-    set plan_cache_mode = force_custom_plan
-    set enable_seqscan = off
-    set jit = off
-as $$
-declare
-    day_text constant text := to_char(closed.day, 'YYYY-MM-DD');
-begin
-    if with_opening then
-        return query values ('decimal-mark .'), (day_text || ' Opening balances');
-        return query
-        select format('    %s %s  %s %s', b.account_code, b.account_name,
-                      tekil.decimal_text(-b.opening_minor, c.exponent), b.currency)
-          from tekil.day_balance b join tekil.currency c on c.code = b.currency
-         where b.day = closed.day and b.opening_minor <> 0 order by b.currency collate "C", b.account_code collate "C";
-    end if;
-    return query
-    select t.text
-      from (select x.*, x.line = min(x.line) over (partition by x.transaction_id) as is_first from tekil.coded_entry x
-             where x.posted_at >= since and x.posted_at < until) e
-      join tekil.day_balance b on (b.day, b.account_code, b.currency) = (closed.day, e.account_code, e.currency)
-      join tekil.currency c on c.code = e.currency
-     cross join lateral (
-           select 0, format('%s (%s) %s', day_text, e.transaction_id, regexp_replace(
-                         concat_ws(', ', tekil.posting_title(e.kind), 'invoice ' || s.invoice_id, 'payout ' || s.payout,
-                                   'merchant ' || s.merchant, s.reference,
-                                   'dated ' || to_char(nullif(s.source_date, closed.day), 'YYYY-MM-DD')),
-                         '[;|[:cntrl:]]', ' ', 'g'))
-             from tekil.posting_source s where e.is_first and s.transaction_id = e.transaction_id
-           union all
-           select 1, format('    %s %s  %s %s', b.account_code, b.account_name,
-                            tekil.decimal_text(-e.amount_minor::numeric, c.exponent), e.currency)) t (place, text)
-     order by e.posted_at, e.transaction_id, e.line, t.place;
-    if until < closed.ends_at then
-        return;
-    end if;
-    return next day_text || ' Closing balances';
-    return query
-    select format('    %s %s  0 %4$s = %3$s %4$s', b.account_code, b.account_name,
-                  tekil.decimal_text(-b.closing_minor, c.exponent), b.currency)
-      from tekil.day_balance b join tekil.currency c on c.code = b.currency
-     where b.day = closed.day order by b.currency collate "C", b.account_code collate "C";
-end
-$$;
-
 -- The chart of accounts of the day's exports. Codes never change: accounting systems map them. A clearing account's code is followed
 -- by its provider's id.
 create or replace view tekil.account_class (kind, purpose, code, name) as values
@@ -161,12 +168,15 @@ create or replace view tekil.account_class (kind, purpose, code, name) as values
     ('system',   'exchange',           '6200', 'Exchange and rounding'),
     ('system',   'loss',               '6900', 'Losses');
 
--- Ledger entries with their posting kind and account code. Both are looked up by key, so that a period costs only its own entries.
+-- Ledger entries with their posting kind, account code and true time. These are looked up by key, so that a period
+-- costs only its own entries.
 create or replace view tekil.coded_entry as
 select e.transaction_id, e.line, e.account_id, e.amount_minor, e.currency, e.posted_at, t.kind, t.operation_id,
-       concat_ws('-', coalesce(c.code, '9999'), a.provider_id) as account_code
+       concat_ws('-', coalesce(c.code, '9999'), a.provider_id) as account_code,
+       coalesce(t.recorded_at, e.posted_at) as recorded_at
   from tekil.ledger_entry e
- cross join lateral (select x.kind, x.operation_id from tekil.ledger_transaction x where x.transaction_id = e.transaction_id offset 0) t
+ cross join lateral (select x.kind, x.operation_id, x.recorded_at from tekil.ledger_transaction x
+                      where x.transaction_id = e.transaction_id offset 0) t
  cross join lateral (select x.kind, x.purpose, x.provider_id from tekil.account x where x.account_id = e.account_id offset 0) a
   left join tekil.account_class c on (c.kind, c.purpose) = (a.kind, a.purpose);
 

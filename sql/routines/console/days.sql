@@ -89,34 +89,46 @@ as $$
 $$;
 grant execute on function console.day_export(date, text, boolean) to tekil_support, tekil_auditor, tekil_admin;
 
--- The number of lines in an export of these days, or null unless all of them are closed.
-create function console.export_size(first_day date, last_day date, report text) returns bigint
+-- The number of lines in an export of these days, or null unless all of them are closed. With is_summed, the days are
+-- one period. `chart` is null, or the bytes of a chart file.
+create function console.export_size(first_day date, last_day date, report text, is_summed boolean, chart bytea)
+    returns bigint
     language sql stable security definer
     set search_path = pg_catalog
-    return tekil.export_size(first_day, last_day, report);
-grant execute on function console.export_size to tekil_support, tekil_auditor, tekil_admin;
+as $$
+    select tekil.export_size(e)
+      from tekil.export_of(first_day, last_day, report, true, is_summed, tekil.read_chart(chart)) e
+$$;
+grant execute on function console.export_size(date, date, text, boolean, bytea)
+    to tekil_support, tekil_auditor, tekil_admin;
 
--- console.period_export returns nothing until it has made every line. Joined as in tekil.period_export, these two
+-- console.period_export returns nothing until it has made every line. Joined as in tekil.export_text, these two
 -- return the same lines part by part.
-create function console.export_parts(first_day date, last_day date, report text)
+create function console.export_parts(first_day date, last_day date, report text, is_summed boolean, chart bytea)
     returns table (day date, since timestamptz, until timestamptz)
     language sql stable security definer rows 10
     set search_path = pg_catalog
 as $$
-    select * from tekil.export_parts(first_day, last_day, report)
+    select * from tekil.export_parts(
+        tekil.export_of(first_day, last_day, report, true, is_summed, tekil.read_chart(chart)))
 $$;
-grant execute on function console.export_parts to tekil_support, tekil_auditor, tekil_admin;
+grant execute on function console.export_parts(date, date, text, boolean, bytea)
+    to tekil_support, tekil_auditor, tekil_admin;
 
-create function console.export_lines(first_day date, last_day date, report text, with_totals boolean, of_day date,
-    since timestamptz, until timestamptz) returns setof text
+create function console.export_lines(first_day date, last_day date, report text, is_summed boolean, chart bytea,
+    with_totals boolean, of_day date, since timestamptz, until timestamptz) returns setof text
     language sql stable security definer rows 1000
     set search_path = pg_catalog
 as $$
-    select l from tekil.check_day_export(of_day, report) d,
-                  tekil.export_lines(first_day, last_day, report, with_totals, of_day, greatest(since, d.starts_at),
-                                     least(until, d.ends_at)) l
+    select l
+      from tekil.check_day_export(of_day, report) d,
+           tekil.export_of(first_day, last_day, report, with_totals, is_summed, tekil.read_chart(chart)) e,
+           tekil.export_lines(e, of_day, case when e.is_summed then since else greatest(since, d.starts_at) end,
+                              least(until, d.ends_at)) l
 $$;
-grant execute on function console.export_lines to tekil_support, tekil_auditor, tekil_admin;
+grant execute on function
+    console.export_lines(date, date, text, boolean, bytea, boolean, date, timestamptz, timestamptz)
+    to tekil_support, tekil_auditor, tekil_admin;
 
 -- The checklist of an open day, or the items that a closed day carried. `previous_note` carried the item out of the last closed
 -- day. Support does not read the notes.

@@ -152,6 +152,7 @@ private:
     {
         const char* const pattern = format == "uuid"        ? "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                                     : format == "int64"     ? R"(^\d{1,18}$)"
+                                    : format == "date"      ? R"(^\d{4}-\d{2}-\d{2}$)"
                                     : format == "date-time" ? R"(^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d+Z$)"
                                                             : "a^"; // another format fits nothing
         return QRegularExpression(QString::fromLatin1(pattern)).match(QString::fromStdString(text)).hasMatch();
@@ -348,6 +349,8 @@ void OpenApiTest::moveMoney()
     note("withdrawal, by id", "get", "/withdrawals/{withdrawalId}", 200, m_lab->get(paid));
     note("entries", "get", "/accounts/{accountId}/entries", 200,
          m_lab->get("/accounts/" + m_lab->account() + "/entries"));
+    note("period report", "get", "/reports/period", 200, m_lab->get("/reports/period?from=2026-03-01&to=2026-03-31"));
+    note("period report, no period", "get", "/reports/period", 400, m_lab->get("/reports/period"));
     const std::string other = m_lab->addMerchant("other", m_lab->account());
     note("withdrawal, another merchant's", "get", "/withdrawals/{withdrawalId}", 404,
          m_lab->send("GET", paid, {"Authorization: Bearer " + other}));

@@ -106,6 +106,39 @@ private Q_SLOTS:
             QCOMPARE(m_lab->get("/accounts/" + wallet + "/entries" + query).status, 400);
     }
 
+    void aMerchantReadsItsOwnPeriod()
+    {
+        const std::string wallet = m_lab->openWallet();
+        const std::string key = "Authorization: Bearer " + m_lab->addMerchant("reader", m_lab->account());
+        QCOMPARE(topUp(wallet, "5.00").status, 201);
+        QCOMPARE(m_lab
+                     ->send("POST", "/payments", {key, "Content-Type: application/json", "Idempotency-Key: k"},
+                            R"({"invoiceId":"P","amount":"12.50","currency":"TRY"})")
+                     .status,
+                 201);
+        const std::string before = m_lab->sql("select current_date - 2"), after = m_lab->sql("select current_date + 2");
+        const JsonValue report
+            = parseJson(m_lab->send("GET", "/reports/period?from=" + before + "&to=" + after, {key}).body).value();
+        QCOMPARE(report.at("accounts").items.size(), 1U);
+        QCOMPARE(std::string(report.at("accounts").items[0].textOf("sales")), "12.50"s);
+        for (const auto& [query, count] :
+             {std::pair("from=" + before, 1U), {"from=" + after, 0U}, {"to=" + before, 0U}})
+            QCOMPARE(parseJson(m_lab->get("/accounts/" + wallet + "/entries?" + query).body)
+                         .value()
+                         .at("entries")
+                         .items.size(),
+                     count);
+        for (const auto& [query, cause] : {std::pair("from=2026-03-01", "to: is required"),
+                                           {"to=2026-03-01", "from: is required"},
+                                           {"from=2026-02-30&to=2026-03-01", "from: must be a day"},
+                                           {"from=0000-01-01&to=0000-01-02", "from: must be a day"},
+                                           {"from=2026-03-02&to=2026-03-01", "1 to 366 days"},
+                                           {"from=2026-01-01&to=2027-01-02", "1 to 366 days"}}) {
+            const Reply refused = m_lab->get("/reports/period?"s + query);
+            QVERIFY2(refused.status == 400 && refused.body.find(cause) != std::string::npos, refused.body.c_str());
+        }
+    }
+
     void anotherMerchantSeesAndCreditsNothing()
     {
         const std::string wallet = m_lab->openWallet();

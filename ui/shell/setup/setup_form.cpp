@@ -1,13 +1,13 @@
 #include "ui/shell/setup/setup_form.h"
 
 #include "core/base/currency.h"
+#include "ui/toolkit/widgets/inputs/browse_button.h"
 #include "ui/toolkit/widgets/text/amount_reading.h"
 #include "ui/toolkit/widgets/text/language_change.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QComboBox>
-#include <QFileDialog>
 #include <QJsonArray>
 #include <QLineEdit>
 #include <QRegularExpression>
@@ -69,20 +69,6 @@ QString fillUnits(QComboBox* box, std::int64_t ms)
         }
     }
     return QString::number(count);
-}
-
-Button* browseButton(QLineEdit* path, const QString& title)
-{
-    auto* button = new Button(SetupForm::tr("Browse…"));
-    button->setAutoDefault(false);
-    QObject::connect(button, &Button::clicked, path, [path, title] {
-        auto* chooser = new QFileDialog(path, title);
-        chooser->setAttribute(Qt::WA_DeleteOnClose);
-        chooser->setFileMode(QFileDialog::ExistingFile);
-        QObject::connect(chooser, &QFileDialog::fileSelected, path, &QLineEdit::setText);
-        chooser->open();
-    });
-    return button;
 }
 
 // Focuses a field, and scrolls to it once its note has been laid out.

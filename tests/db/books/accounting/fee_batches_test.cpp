@@ -145,10 +145,10 @@ private Q_SLOTS:
         QCOMPARE(shop.close(), "executed");
         for (const std::string report : {"'detailed-journal'", "'hledger'"}) {
             const std::string period = "'2024-03-04', '2024-03-04', " + report;
-            const std::string parts = "tekil.export_parts(" + period + ", 2) p";
+            const std::string parts = "tekil.export_parts(tekil.export_of(" + period + "), 2) p";
             QVERIFY(std::stoi(shop.books.sql("select count(*) from " + parts)) >= 4);
             QCOMPARE(shop.books.sql("select string_agg(l, '|') from " + parts + ", console.export_lines(" + period
-                                    + ", true, p.day, p.since, p.until) l"),
+                                    + ", false, null, true, p.day, p.since, p.until) l"),
                      shop.books.sql("select string_agg(l, '|') from console.period_export(" + period + ", true) l"));
         }
         QCOMPARE(shop.books.sql("select count(*) filter (where l like 'line,%') || ' ' || max(l) filter (where l like "

@@ -345,6 +345,8 @@ private Q_SLOTS:
         QCOMPARE(lab.sql("select string_agg(kind, ' ') from tekil.reconciliation_case"), ""s);
         shop.closeMonth();
         QVERIFY(lab.count("closed_day") > kDays);
+        QTRY_COMPARE(lab.owner("select summed_day from tekil.figure_progress"),
+                     lab.owner("select max(day) from tekil.closed_day"));
         QCOMPARE(lab.sql("select sum(abs(available_minor) + reserved_minor) from tekil.account where purpose in "
                          "('clearing', 'suspense', 'receivable')"),
                  "0"s);

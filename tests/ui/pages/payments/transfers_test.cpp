@@ -329,7 +329,7 @@ private Q_SLOTS:
         QVERIFY(textsUnder(recordIn(m_console->window())).contains(u"Case 1, open: Withdrawal amount"_s));
     }
 
-    void theReportsSumAndNameThem()
+    void aStatementNamesThem()
     {
         m_console->seed().withdraw("W1", 10'000, "captured");
         bankReturns(m_console->seed().withdraw("W2", 20'000, "captured"));
@@ -349,14 +349,6 @@ private Q_SLOTS:
             settle();
             return values;
         };
-        const auto sum = [&](int field) {
-            std::int64_t total = 0;
-            for (const QVariant& value : column(reports::Report::Movements, field))
-                total += value.canConvert<Amount>() ? value.value<Amount>().minor : value.toLongLong();
-            return total;
-        };
-        QCOMPARE((QVector<std::int64_t>{sum(2), sum(3), sum(4), sum(5), sum(6), sum(7), sum(9)}),
-                 (QVector<std::int64_t>{1, 5'000, 2, 30'000, 1, 20'000, 1}));
         QCOMPARE(column(reports::Report::Statement, 3).mid(2, 4), (QVariantList{u"W1"_s, u"W2"_s, u"W2"_s, u"T1"_s}));
     }
 };

@@ -14,11 +14,13 @@
 #include "ui/toolkit/widgets/inputs/count_tabs.h"
 #include "ui/toolkit/widgets/text/format.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QSettings>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace tekil::test;
@@ -173,6 +175,26 @@ private Q_SLOTS:
         QVERIFY(journal.open(QIODevice::ReadOnly));
         QCOMPARE(journal.readAll().toStdString(),
                  tekild({"export", m_day, "--to", m_day, "--report", "hledger"}).output);
+
+        QFile chart(folder.filePath(u"chart.csv"_s));
+        QVERIFY(chart.open(QIODevice::WriteOnly) && chart.write(tekild({"chart"}).output.c_str()) > 0 && chart.flush());
+        button(u"range"_s)->click();
+        range = openDialog<FormDialog>();
+        range->findChild<QCheckBox*>()->setChecked(true);
+        range->findChild<QLineEdit*>(u"chart"_s)->setText(folder.filePath(u"none.csv"_s));
+        range->actButton()->click();
+        QVERIFY(range->isVisible());
+        range->findChild<QLineEdit*>(u"chart"_s)->setText(chart.fileName());
+        range->actButton()->click();
+        QFile mapped(folder.filePath(u"mapped.csv"_s));
+        QVERIFY(resultOf(saveAs(mapped.fileName(), 0)).contains(u"Export complete."_s));
+        QVERIFY(mapped.open(QIODevice::ReadOnly));
+        const std::string expected
+            = tekild({"export", m_day, "--sum", "--chart", chart.fileName().toStdString()}).output;
+        QCOMPARE(mapped.readAll().toStdString(), expected);
+        QVERIFY(expected.find(",4000,Sales,") != std::string::npos);
+        QSettings().remove("exports/chart");
+
         QVERIFY(tekild({"export", m_day, "--to", "2199-01-01"}).exitCode != 0);
         QCOMPARE(arrayFrom({"export", m_day}, u"rows"_s).first()[u"debit"_s], u"1250.00"_s);
         QCOMPARE(arrayFrom({"list"}, u"days"_s).last()[u"status"_s], u"closed"_s);

@@ -20,7 +20,7 @@ class ReportCostTest : public QObject {
 
     const NewDatabases m_forTheirStatistics;
 
-    // As many payments, transfers and withdrawals on 1 March, which has its totals, and on 2 March, which has none.
+    // As many payments on 1 March, which has its totals, and on 2 March, which has none.
     // One file has the lines of all payments.
     struct History {
         explicit History(int size)
@@ -33,13 +33,6 @@ class ReportCostTest : public QObject {
             copyPayment(console.database(), paid, size, "2024-03-01 06:00Z");
             copyPayment(console.database(), paid, size, "2024-03-02 06:00Z");
             console.sql(R"(set session_replication_role = replica;
-                insert into tekil.merchant_transfer
-                select operation_id, merchant_id, idempotency_key, invoice_id, account_id, collection_account_id, 1,
-                       currency, null, null, 'Failed', created_at from tekil.payment;
-                insert into tekil.withdrawal (withdrawal_id, merchant_id, idempotency_key, reference, account_id,
-                       provider_id, amount_minor, currency, status, sendable_at, created_at, completed_at, returned_at)
-                select operation_id, merchant_id, idempotency_key, invoice_id, account_id, provider_id, 1, currency,
-                       'Completed', created_at, created_at, created_at, created_at from tekil.payment;
                 insert into tekil.settlement_consequence (file_id, line_id, state, outcome, next_at, ended_at)
                 select file_id, line_id, 'done', 'settled', now(), now() from tekil.settlement_line
                  where payment_id is not null;
@@ -70,9 +63,11 @@ class ReportCostTest : public QObject {
     static Query report(Report kind, int day)
     {
         const QDate date(2024, 3, day);
-        Query query = reports::reportTable(
-                          kind,
-                          {.firstDay = date, .lastDay = date, .zone = QTimeZone("Europe/Istanbul"), .accountId = 101})
+        Query query = reports::reportTable(kind, {.firstDay = date,
+                                                  .lastDay = date,
+                                                  .zone = QTimeZone("Europe/Istanbul"),
+                                                  .accountId = 101,
+                                                  .owner = {u"merchant"_s, 1}})
                           .query;
         for (auto& [name, value] : query.values)
             if (name == u":limit")
@@ -125,7 +120,7 @@ private Q_SLOTS:
         QTest::newRow("statement") << int(Report::Statement);
         QTest::newRow("corrections") << int(Report::Corrections);
         QTest::newRow("reconciliation") << int(Report::Reconciliation);
-        QTest::newRow("movements") << int(Report::Movements);
+        QTest::newRow("period") << int(Report::Period);
     }
     void anEmptyDayCostsTheSameAfterAnyHistory()
     {
@@ -183,7 +178,6 @@ private Q_SLOTS:
                                           + start));
         }
         QCOMPARE(joined(m_large->read(report(Report::Reconciliation, 2)).first, {4, 5, 6, 7}), "3000 30000 3000 30000");
-        QCOMPARE(joined(m_large->read(report(Report::Movements, 2)).first, {4, 6, 8, 10}), "0 3000 3000 3000");
     }
 };
 

@@ -1,5 +1,6 @@
 // The reports against figures worked out by hand. Istanbul's 5 March begins on 4 March at 21:00 UTC.
 #include "tests/support/process.h"
+#include "tests/support/ui_screens.h"
 #include "tests/ui/pages/reports/export_fixture.h"
 #include "ui/pages/books/reports/reports_page.h"
 #include "ui/toolkit/widgets/inputs/day_field.h"
@@ -109,6 +110,36 @@ private Q_SLOTS:
         QCOMPARE(csv().first(), u"101,Customer: •••18,43210.00,9000000.00,,8956790.00,TRY"_s);
         QTRY_VERIFY_WITH_TIMEOUT(m_page->preview(), kWait);
         QCOMPARE(m_page->preview()->machineText(m_page->preview()->rowCount() - 1, 2), u"9043210.00"_s);
+    }
+
+    void eachFigureOfThePeriodReportOpensItsEntries()
+    {
+        seedMarch();
+        const std::string merchant = m_console->sql("select merchant_id from tekil.payment where invoice_id = 'B'");
+        choose(Report::Period, u"2024-03-05"_s, u"2024-03-05"_s);
+        QComboBox* owner = m_page->form()->ownerField();
+        const QString key = u"merchant "_s + QString::fromStdString(merchant);
+        QTRY_VERIFY(owner->findData(key) >= 0);
+        owner->setCurrentIndex(owner->findData(key));
+        Q_EMIT owner->activated(owner->currentIndex());
+        QCOMPARE(csv(), (QStringList{u"Opening balance,,10.00,TRY"_s, u"Sales,1,200.00,TRY"_s, u"Refunds,0,0.00,TRY"_s,
+                                     u"Disputes,0,0.00,TRY"_s, u"Fees,0,0.00,TRY"_s, u"Reserves,0,0.00,TRY"_s,
+                                     u"Conversions,0,0.00,TRY"_s, u"Payouts,0,0.00,TRY"_s,
+                                     u"Closing balance,1,210.00,TRY"_s, u"Payouts in transit,0,0.00,TRY"_s}));
+        m_page->refreshNow();
+        QTRY_VERIFY_WITH_TIMEOUT(m_page->preview(), kWait);
+        for (const auto& [row, entries] : {std::pair(2, 0), {8, 1}, {9, 0}, {1, 1}}) {
+            QVERIFY(m_page->figures()->table()->select(QString::number(row)));
+            QTRY_VERIFY_WITH_TIMEOUT(m_page->entries()->model(), kWait);
+            QCOMPARE(m_page->entries()->model()->reportRows(), entries);
+        }
+        m_page->window()->resize(1366, 768);
+        settle();
+        shootScreens(*m_page->window(), u"period-report"_s);
+        const QString entry = linesOf(save(u"entries"_s)).at(1);
+        QVERIFY2(entry.startsWith(u"2024-03-05,") && entry.endsWith(u",B,,200.00,TRY"), qPrintable(entry));
+        QVERIFY(m_page->figures()->table()->select(u"0"_s));
+        QVERIFY(!m_page->entries()->model() && !m_page->acts()->button(u"entries"_s)->isEnabled());
     }
 
     void aStatementRunsFromOpeningToClosingBalance()

@@ -20,6 +20,7 @@ struct DayExport {
 public:
     QString first, last, report, path;
     bool withTotals;
+    ExportOptions options;
 
     QString period() const { return first == last ? last : first + u".."_s + last; }
 
@@ -28,9 +29,13 @@ public:
         QSaveFile file(path);
         if (!file.open(QIODevice::WriteOnly))
             return fileError(file);
-        const Result<Rows> counted = context.connection().run(
-            statement(sql::console::days::exportCount,
-                      {{u":first_day"_s, first}, {u":last_day"_s, last}, {u":report"_s, report}}));
+        QVector<std::pair<QString, QVariant>> values{
+            {u":first_day"_s, first},
+            {u":last_day"_s, last},
+            {u":report"_s, report},
+            {u":is_summed"_s, options.isSummed},
+            {u":chart"_s, options.chart ? QVariant(QString::fromLatin1(options.chart->toHex())) : QVariant()}};
+        const Result<Rows> counted = context.connection().run(statement(sql::console::days::exportCount, values));
         if (!counted)
             return counted.error();
         if (counted->isEmpty())
@@ -44,13 +49,9 @@ public:
             done = std::min<std::int64_t>(total, done + lines.size());
             return file.error() == QFileDevice::NoError ? context.reportProgress(done, total) : fileError(file);
         };
+        values.append({u":with_totals"_s, withTotals});
         if (result)
-            result = context.connection().stream(
-                statement(sql::console::days::exportLines, {{u":first_day"_s, first},
-                                                            {u":last_day"_s, last},
-                                                            {u":report"_s, report},
-                                                            {u":with_totals"_s, withTotals}}),
-                write);
+            result = context.connection().stream(statement(sql::console::days::exportLines, values), write);
         if (result && !file.commit())
             return fileError(file);
         return result;
@@ -60,7 +61,7 @@ public:
 } // namespace
 
 void exportDays(QWidget* owner, const Session& session, const QString& first, const QString& last,
-                const QString& report)
+                const QString& report, const ExportOptions& options)
 {
     const bool isCsv = report != u"hledger";
     const QStringList types = isCsv ? QStringList{DayExport::tr("CSV with control totals (*.csv)"),
@@ -68,8 +69,8 @@ void exportDays(QWidget* owner, const Session& session, const QString& first, co
                                     : QStringList{DayExport::tr("hledger journal (*.journal)")};
     chooseExportFile(
         owner, first == last ? report : report + u'-' + first, isCsv ? u"csv"_s : u"journal"_s, types,
-        [owner, &session, first, last, report](const QString& path, qsizetype type) {
-            const DayExport work{first, last, report, path, type == 0};
+        [owner, &session, first, last, report, options](const QString& path, qsizetype type) {
+            const DayExport work{first, last, report, path, type == 0, options};
             runExport(owner, session, work.period(), path, work);
         },
         QDate::fromString(last, Qt::ISODate));

@@ -1,7 +1,10 @@
 // Saves a file of closed days. The database writes its lines, so the bytes do not depend on who exports it.
 #pragma once
 
+#include <QByteArray>
 #include <QString>
+
+#include <optional>
 
 class QWidget;
 
@@ -11,8 +14,13 @@ class Session;
 
 namespace tekil::ui::days {
 
-// report: trial-balance, journal, detailed-journal or hledger.
+struct ExportOptions {
+    bool isSummed = false; // the days are one period
+    std::optional<QByteArray> chart = {}; // the contents of a chart file
+};
+
+// report: trial-balance, journal, detailed-journal, hledger or period.
 void exportDays(QWidget* owner, const Session& session, const QString& first, const QString& last,
-                const QString& report);
+                const QString& report, const ExportOptions& options = {});
 
 } // namespace tekil::ui::days

@@ -2,6 +2,7 @@
 #include "ui/pages/books/reports/report.h"
 
 #include "sql_console.h"
+#include "ui/pages/books/reports/period_report.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/cases/case_kinds.h"
 #include "ui/records/days/account_names.h"
@@ -121,21 +122,6 @@ void addReconciliationColumns(TableExport& table)
     table.useField(u"currency"_s, ColumnKind::Currency, 2);
 }
 
-void addMovementColumns(TableExport& table)
-{
-    table.useField(u"day"_s, ColumnKind::Text, 0, Text::tr("Day"));
-    table.columns.back().whole = true;
-    table.useField(u"merchant"_s, ColumnKind::Text, 1, Text::tr("Merchant"));
-    table.useField(u"transfers"_s, ColumnKind::Number, 4, Text::tr("Transfers"));
-    addMoney(table, u"transferred"_s, 5, 2, Text::tr("Transferred"));
-    table.useField(u"withdrawals"_s, ColumnKind::Number, 6, Text::tr("Withdrawals"));
-    addMoney(table, u"withdrawn"_s, 7, 2, Text::tr("Withdrawn amount"));
-    table.useField(u"returns"_s, ColumnKind::Number, 8, Text::tr("Returns"));
-    addMoney(table, u"returned"_s, 9, 2, Text::tr("Returned amount"));
-    table.useField(u"currency"_s, ColumnKind::Currency, 2);
-    table.useField(u"failed"_s, ColumnKind::Number, 10, Text::tr("Failed"));
-}
-
 QString dayStarts(const Parameters& parameters)
 {
     QStringList starts;
@@ -156,11 +142,11 @@ QString accountName(const Row& row)
 QString titleOf(Report report)
 {
     switch (report) {
+    case Report::Period: return Text::tr("Period report");
     case Report::TrialBalance: return Text::tr("Trial balance");
     case Report::Statement: return Text::tr("Account statement");
     case Report::Corrections: return Text::tr("Refunds and adjustments");
     case Report::Reconciliation: return Text::tr("Daily reconciliation");
-    case Report::Movements: return Text::tr("Transfers and withdrawals");
     }
     return {};
 }
@@ -168,13 +154,12 @@ QString titleOf(Report report)
 QString descriptionOf(Report report)
 {
     switch (report) {
+    case Report::Period: return Text::tr("Sales, refunds, fees and payouts of a provider or a merchant.");
     case Report::TrialBalance: return Text::tr("Debits, credits and balance of every account at the end of a day.");
     case Report::Statement: return Text::tr("The entries of one account, with opening, running and closing balances.");
     case Report::Corrections:
         return Text::tr("Posted refunds, write-offs, adjustments and chargebacks, with their approvers.");
     case Report::Reconciliation: return Text::tr("Each day's completed payments, compared with the settlement files.");
-    case Report::Movements:
-        return Text::tr("Each merchant's transfers, withdrawals and returns, by the day of posting.");
     }
     return {};
 }
@@ -197,6 +182,7 @@ TableExport reportTable(Report report, const Parameters& parameters)
     }
     table.facts.append({Text::tr("Time zone"), zone});
     switch (report) {
+    case Report::Period: return periodTable(parameters);
     case Report::TrialBalance:
         table.subject = u"report trial_balance"_s;
         values.append({u":last_day"_s, last});
@@ -221,13 +207,6 @@ TableExport reportTable(Report report, const Parameters& parameters)
         values.append({u":day_starts"_s, dayStarts(parameters)});
         table.query = statement(sql::console::reports::reconciliation, values);
         addReconciliationColumns(table);
-        break;
-    case Report::Movements:
-        table.subject = u"report transfers_and_withdrawals"_s;
-        values.append({u":first_day"_s, first});
-        values.append({u":day_starts"_s, dayStarts(parameters)});
-        table.query = statement(sql::console::reports::movements, values);
-        addMovementColumns(table);
         break;
     }
     return table;

@@ -9,9 +9,20 @@
 
 namespace tekil::ui::reports {
 
-enum class Report : std::uint8_t { TrialBalance, Statement, Corrections, Reconciliation, Movements };
-inline constexpr std::array kReports{Report::TrialBalance, Report::Statement, Report::Corrections,
-                                     Report::Reconciliation, Report::Movements};
+enum class Report : std::uint8_t { Period, TrialBalance, Statement, Corrections, Reconciliation };
+inline constexpr std::array kReports{Report::Period, Report::TrialBalance, Report::Statement, Report::Corrections,
+                                     Report::Reconciliation};
+
+// The provider or merchant of a period report: a row of console.report_owner.
+struct Owner {
+    QString kind = {};
+    std::int64_t id = 0;
+    QString name = {};
+
+    bool isProvider() const { return kind == u"provider"; }
+    QString key() const { return kind + u' ' + QString::number(id); }
+    bool operator==(const Owner&) const = default;
+};
 
 // Both days are included. The trial balance uses only the last.
 struct Parameters {
@@ -19,6 +30,7 @@ struct Parameters {
     QTimeZone zone;
     std::int64_t accountId = 0;
     QString accountName = {};
+    Owner owner = {};
 };
 
 QString titleOf(Report report);

@@ -1,4 +1,4 @@
-// The parameters of a report: its days, in the business time zone, and a statement's account.
+// The parameters of a report: its days, in the business time zone, a period report's owner and a statement's account.
 #pragma once
 
 #include "ui/pages/books/reports/report.h"
@@ -6,6 +6,7 @@
 #include "ui/toolkit/db/session.h"
 #include "ui/toolkit/widgets/inputs/form_dialog.h"
 
+class QComboBox;
 class QLineEdit;
 
 namespace tekil::ui::reports {
@@ -16,9 +17,12 @@ public:
     explicit ReportForm(Session* session);
 
     void setReport(Report report);
-    // Calls `then` if every field is valid. A statement's account is looked up first.
+    // Calls `then` if every field is valid. The owners, or a statement's account, are looked up first.
     void submit(std::function<void(const Parameters&)> then);
     PeriodPicker* period() const { return m_period; }
+    QString ownerKey() const { return m_ownerKey; } // see Owner::key
+    void chooseOwner(const QString& key) { m_ownerKey = key; } // from the next submit() on
+    QComboBox* ownerField() const { return m_owner; }
     QLineEdit* accountField() const { return m_account; }
     FormRow* periodRow() const { return m_periodRow; }
     FormRow* accountRow() const { return m_accountRow; }
@@ -27,11 +31,17 @@ Q_SIGNALS:
     void changed();
 
 private:
+    void submitWithOwner(const Parameters& given, std::function<void(const Parameters&)> then);
+    void showOwners(const Rows& rows);
+
     Session* m_session;
     PeriodPicker* m_period;
+    QComboBox* m_owner;
     QLineEdit* m_account;
-    FormRow *m_periodRow, *m_accountRow;
-    Report m_report = Report::TrialBalance;
+    FormRow *m_periodRow, *m_ownerRow, *m_accountRow;
+    QVector<Owner> m_owners;
+    QString m_ownerKey;
+    Report m_report = Report::Period;
     quint64 m_lookup = 0;
 };
 

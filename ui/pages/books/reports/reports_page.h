@@ -1,14 +1,14 @@
 // The Reports page: choose a report and its period, see it at once, and save it as CSV or PDF.
 #pragma once
 
-#include "ui/pages/books/reports/preview_model.h"
 #include "ui/pages/books/reports/report_form.h"
-#include "ui/toolkit/db/task.h"
+#include "ui/pages/books/reports/report_preview.h"
 #include "ui/toolkit/lists/page_header.h"
 #include "ui/toolkit/widgets/inputs/action_bar.h"
-#include "ui/toolkit/widgets/tables/record_table.h"
 
 #include <QComboBox>
+
+#include <optional>
 
 namespace tekil::ui::reports {
 
@@ -16,7 +16,6 @@ class ReportsPage : public DeskPage {
     Q_OBJECT
 public:
     explicit ReportsPage(Session* session);
-    ~ReportsPage() override;
 
     QString id() const override { return QStringLiteral("reports"); }
     QString word() const override { return tr("Reports"); }
@@ -33,7 +32,9 @@ public:
     QComboBox* choice() const { return m_choice; }
     ReportForm* form() const { return m_form; }
     ActionBar* acts() const { return m_actions; }
-    const PreviewModel* preview() const { return m_model; } // null while none is shown
+    const PreviewModel* preview() const { return m_preview->model(); } // null while none is shown
+    ReportPreview* figures() const { return m_preview; }
+    ReportPreview* entries() const { return m_entries; } // behind the period report's current figure
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -41,8 +42,7 @@ protected:
 private:
     Report report() const { return kReports.at(static_cast<std::size_t>(m_choice->currentIndex())); }
     void trigger(const QString& action);
-    void loadPreview(const TableExport& table);
-    void showPreview(const TableExport& table, const Rows& rows);
+    void openFigure(const Row& figure);
     void clearPreview();
     void showReport();
 
@@ -51,12 +51,9 @@ private:
     QComboBox* m_choice;
     ReportForm* m_form;
     ActionBar* m_actions;
-    MessageBand* m_band;
-    Label* m_hint;
-    QVBoxLayout* m_column;
-    RecordTable* m_table = nullptr;
-    PreviewModel* m_model = nullptr;
-    std::unique_ptr<Task> m_task;
+    ReportPreview *m_preview, *m_entries;
+    Parameters m_shown;
+    std::optional<TableExport> m_figure;
 };
 
 } // namespace tekil::ui::reports

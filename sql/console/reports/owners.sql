@@ -1,0 +1,2 @@
+-- The providers and then the merchants, for the choice of a period report.
+select o.kind, o.owner_id, o.name from console.report_owner o order by o.kind desc, o.name, o.owner_id
