@@ -33,6 +33,7 @@ void World::audit()
         balances.try_emplace(name, 0);
     for (const auto& [name, amount] : balances)
         compare(name, amount - m_openingBalances[name], expected[name]);
+    auditReports();
 }
 
 // This also holds before a dashboard refund is booked, because its case holds the money or waits for it.

@@ -26,6 +26,7 @@ struct Account {
     std::string currency = kLira;
     std::string id = {}; // Tekil's
     std::int64_t transferred = 0; // by transfers and purchases from a wallet
+    std::int64_t soldToWallets = 0; // those purchases, if it received them
     std::int64_t writtenOff = 0; // less what was reversed
 
     bool isSiblingOf(const Account& other) const { return merchant == other.merchant && currency == other.currency; }

@@ -7,6 +7,8 @@
 namespace tekil::test::simulation {
 
 using Amounts = std::map<std::string, std::int64_t>;
+// The figures of each owner and currency, such as "provider TRY". A merchant is named by its id.
+using Reports = std::map<std::string, Amounts>;
 
 class ExpectedBooks {
 public:
@@ -22,6 +24,9 @@ public:
     Amounts systemAccounts() const;
     // What the provider still has of this currency, apart from reserves and payouts in transit.
     std::int64_t atProvider(const std::string& currency) const;
+    // The period reports of the whole seed, and what lines add to those of one day.
+    Reports reports() const;
+    Reports reportsOn(int day) const;
 
 private:
     // A system account's purpose, or a merchant's account.
@@ -32,7 +37,8 @@ private:
         const Account* account = nullptr;
     };
 
-    void post(const Side& debit, const Side& credit, std::int64_t amount, const std::string& currency);
+    void post(const char* figure, const Side& debit, const Side& credit, std::int64_t amount,
+              const std::string& currency);
     void postItem(const Item& item);
     void postMovement(const Line& line);
     void postLine(const Line& line);
@@ -43,6 +49,8 @@ private:
     const Business& m_business;
     const Settlement& m_settlement;
     std::string m_cause; // of the postings that are being made
+    int m_day = -1; // of their line, if they have one
+    std::map<int, Reports> m_reports; // by that day
     Amounts m_system;
     std::map<const Account*, Amounts> m_causes;
     Amounts m_foreign, m_inTransit; // by currency

@@ -44,6 +44,9 @@ const std::vector<PlantedFault>& plantedFaults()
         {"a loan is booked as an adjustment", "claim_amounts", "then 'loans'", "then 'adjustments'"},
         {"an own shop is debited for other people's money", "clear_payout", "tekil.foreign_share(payout, paid)", "0"},
         {"a failed payout stays debited", "clear_payout", "when standing.has_failed", "when false"},
+        // Period reports.
+        {"a reserve is reported as an adjustment", "figured_entries", "then 'reserves'", "then 'adjustments'"},
+        {"a later deposit ends a payout's transit early", "payout_posted_before", "e.posted_at < until", "true"},
     };
     return faults;
 }

@@ -71,9 +71,11 @@ bool World::voidFile(std::size_t index)
     m_imported.erase(m_imported.begin() + static_cast<std::ptrdiff_t>(index));
     for (Line* line : file.lines) {
         --line->imports;
+        line->wasVoided = true;
         if (line->item)
             line->item->owner().isDoubted = line->item->owner().isDoubted || !m_provider.isCalm;
     }
+    ++m_voids;
     m_settlement.underWay.push_back(file);
     return true;
 }

@@ -132,6 +132,7 @@ bool World::purchase(Account& wallet, Account& collection, std::int64_t amount)
     note("merchant: purchase of " + std::to_string(amount) + " from " + wallet.name);
     wallet.transferred -= amount;
     collection.transferred += amount;
+    collection.soldToWallets += amount;
     return true;
 }
 

@@ -41,7 +41,7 @@ struct Line {
     std::string id = {};
     int number = 0, day = 0;
     int imports = 0; // the files that list it, and that Tekil has imported and not voided
-    bool wasImported = false;
+    bool wasImported = false, wasVoided = false;
 
     bool isImported() const { return imports > 0; }
     bool isSale() const { return category == "charge" && item != nullptr; }

@@ -19,6 +19,7 @@ void World::run()
     windUp();
     auditClearing();
     auditOpenItems();
+    auditDailyReports();
     checkWebhooks();
 }
 

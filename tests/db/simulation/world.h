@@ -145,6 +145,11 @@ private:
     void auditOpenItems();
     Amounts systemBalances();
 
+    // period_reports.cpp
+    Reports periodReports(const std::string& first, const std::string& last);
+    void auditReports();
+    void auditDailyReports();
+
     Installation& m_tekil;
     ShopBooks& m_books;
     Dice m_dice;
@@ -164,6 +169,9 @@ private:
 
     std::string m_cardsId, m_gatewayId;
     Amounts m_openingBalances; // of the system accounts, which earlier seeds have used
+    Amounts m_doubts; // the revised items and the number of voids, at the last audit
+    Reports m_movedFigures; // what those have moved between the figures
+    int m_voids = 0;
     std::vector<Call> m_calls;
     std::vector<Request> m_requests;
     std::vector<File> m_imported;
