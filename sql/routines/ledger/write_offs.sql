@@ -61,11 +61,9 @@ create or replace function tekil.shortfall_bearers(payout tekil.payout, missing_
     set search_path = pg_catalog
 as $$
 declare
-    merchant constant bigint := (select c.merchant_id from tekil.clearing_payout c
-                                  where c.payout_id = payout.payout_id);
-    collection constant bigint := (select a.account_id from tekil.account a
-                                    where a.collection_of = merchant and a.currency = payout.currency
-                                      and a.status = 'open');
+    merchant constant bigint := tekil.payout_merchant(payout.payout_id);
+    collection constant tekil.account := (select a from tekil.account a
+                                           where a.collection_of = merchant and a.currency = payout.currency);
     returned_minor bigint := greatest(payout.written_off_minor, 0) - missing_minor;
 begin
     if returned_minor > 0 then
@@ -83,11 +81,28 @@ begin
             return next;
         end loop;
     end if;
-    purpose := case when collection is not null then 'collection' when merchant is not null then 'suspense'
+    purpose := case when collection.status = 'closed' then 'suspense' when merchant is not null then 'collection'
                     when has_arrived then 'fees' else 'loss' end;
-    account_id := collection;
+    account_id := case collection.status when 'open' then collection.account_id end;
     amount_minor := returned_minor;
     return next;
 end
 $$;
 grant execute on function tekil.shortfall_bearers to tekil_engine;
+
+-- The merchant that receives a payout, or null for the operator. Until something is posted for the payout, its
+-- provider's setting decides.
+create or replace function tekil.payout_merchant(of_payout uuid) returns bigint
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select coalesce(c.merchant_id,
+                    case when coalesce(c.postings, 0) = 0 and f.is_posted_whole
+                              and not exists (select from tekil.settlement_posting s where s.payout_id = of_payout)
+                         then v.payout_merchant_id end)
+      from tekil.payout p
+      join tekil.provider v on v.provider_id = p.provider_id
+      join tekil.settlement_file_all f on f.file_id = p.file_id
+      left join tekil.clearing_payout c on c.payout_id = p.payout_id
+     where p.payout_id = of_payout
+$$;

@@ -42,7 +42,7 @@ public:
         m_grid->setColumnStretch(0, 1);
         for (int i = 0; i < m_titles.size(); ++i)
             m_grid->addWidget(m_titles.at(i), 0, i);
-        setMinimumWidth(px(480));
+        setMinimumWidth(px(440));
         setFocusProxy(m_voucher);
 
         m_voucher->setObjectName(u"voucher"_s);

@@ -148,13 +148,13 @@ create or replace function tekil.post_write_off(c tekil.reconciliation_case, pos
     set search_path = pg_catalog
 as $$
 declare
-    merchant bigint;
+    merchant constant bigint := tekil.payout_merchant(c.subject);
     effects tekil.effect_row[];
     borne_minor bigint;
     payout_legs tekil.settlement_leg[];
 begin
-    update tekil.clearing_payout p set is_due = true where p.payout_id = c.subject and p.merchant_id is not null
-    returning p.merchant_id into merchant;
+    insert into tekil.clearing_payout (payout_id, merchant_id) select c.subject, merchant where merchant is not null
+    on conflict (payout_id) do update set is_due = true, merchant_id = excluded.merchant_id;
     select array_agg(tekil.effect_row(
                operation_id => e.operation_id, part => e.part, line => e.line, amount_minor => e.amount_minor,
                currency => e.currency,

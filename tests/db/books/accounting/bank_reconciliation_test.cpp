@@ -177,6 +177,22 @@ private Q_SLOTS:
         QCOMPARE(rules(shop), rule.toStdString());
     }
 
+    void aShopBearsAShortfallBeforeItsPayoutIsPosted()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.beOwnShop();
+        shop.sell("a", 48'500);
+        shop.import(CardShop::kReportHeader + shop.rowText({"charge", 48'500, 0, "pi_a"})
+                    + shop.rowText({"payout", -48'500, 0, "po_550011"}));
+        shop.import(CardShop::kStatementHeader + shop.entryText(47'500, "po_550011"));
+        must(shop.books.engine.run(sql::settlement::matchPayouts, db::Params().add(shop.books.instance).add(10)));
+        QCOMPARE(shop.books.act("write_off", shop.books.caseOf("payout_short")), "executed");
+        shop.books.apply();
+        QCOMPARE(shop.balance() + " " + shop.books.system() + shop.open(),
+                 "0.00 0.00 0.00 merchant_bank -47500, paid_out 47500");
+    }
+
     void thePayoutsOwnerBearsItsShortfall_data()
     {
         QTest::addColumn<bool>("isOwnShop");
