@@ -35,7 +35,7 @@ select e.transaction_id::text, e.line, e.posted_us,
        case when o.kind = 'reversal' then (
            select 'refund/' || r.operation_id from console.balance_reservation r where r.operation_id = e.transaction_id and r.holder = 'refund')
        end as refund,
-       other.kind, other.purpose, other.provider
+       other.kind, other.purpose, other.provider, coalesce(b.recorded_us, e.posted_us) as recorded_us, b.ledger_day
   from page e
   cross join above m
   cross join (select b.* from console.account b where b.account_id = :account_id::bigint offset 0) a
@@ -46,6 +46,7 @@ select e.transaction_id::text, e.line, e.posted_us,
               min(l.owner_name) filter (where l.account_id <> e.account_id) as owner_name
          from console.ledger_entry l where l.transaction_id = e.transaction_id) o
   left join lateral (select x.kind, x.purpose, x.provider from console.account x where x.account_id = o.account_id offset 0) other on true
+  left join lateral (select * from console.backdated_posting x where x.transaction_id = e.transaction_id offset 0) b on true
 {{order}}
 --@ where until
        and e.posted_at < timestamptz 'epoch' + interval '1 microsecond' * :until_us::bigint

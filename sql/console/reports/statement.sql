@@ -18,9 +18,9 @@ running as (
     select l.*, sum(l.moved) over (order by l.part, l.posted_us, l.transaction_id, l.line rows unbounded preceding) as balance
       from line l order by l.part, l.posted_us, l.transaction_id, l.line
      limit :limit)
-select r.posted_us, case r.part when 1 then 'opening' when 3 then 'closing' else t.kind end, r.transaction_id::text, t.invoice_id,
+select coalesce(b.recorded_us, r.posted_us), case r.part when 1 then 'opening' when 3 then 'closing' else t.kind end, r.transaction_id::text, t.invoice_id,
        a.currency, a.exponent, case when r.part = 2 and r.moved < 0 then - r.moved end::bigint,
-       case when r.part = 2 and r.moved > 0 then r.moved end::bigint, (a.sign * r.balance)::bigint
+       case when r.part = 2 and r.moved > 0 then r.moved end::bigint, (a.sign * r.balance)::bigint, b.ledger_day
   from running r
  cross join account a
   left join lateral (
@@ -29,4 +29,5 @@ select r.posted_us, case r.part when 1 then 'opening' when 3 then 'closing' else
               coalesce((select p.invoice_id from console.payment p where p.operation_id = l.operation_id),
                                (select m.reference from console.movement_posting m where m.transaction_id = l.transaction_id)) as invoice_id
          from console.ledger_entry l where l.transaction_id = r.transaction_id and l.line = r.line offset 0) t on true
+  left join lateral (select * from console.backdated_posting x where x.transaction_id = r.transaction_id offset 0) b on true
  order by r.part, r.posted_us, r.transaction_id, r.line

@@ -267,6 +267,15 @@ select e.transaction_id, t.operation_id, t.kind, e.line, e.account_id,
   join tekil.currency c on c.code = e.currency;
 grant select on console.ledger_entry to tekil_support, tekil_auditor, tekil_admin;
 
+-- The transactions that were recorded on another day than their ledger day. Their posted_us only orders them in that
+-- day; recorded_us is the true time.
+create view console.backdated_posting as
+select t.transaction_id, (extract(epoch from t.recorded_at) * 1000000)::bigint as recorded_us,
+       to_char(t.posted_at at time zone c.time_zone, 'YYYY-MM-DD') as ledger_day
+  from tekil.ledger_transaction t, tekil.ledger_calendar c
+ where c.only_row and (t.recorded_at at time zone c.time_zone)::date <> (t.posted_at at time zone c.time_zone)::date;
+grant select on console.backdated_posting to tekil_support, tekil_auditor, tekil_admin;
+
 -- The refunds and write-offs of console.posted_correction. Older consoles count every other kind as a refund.
 create view console.ledger_correction as
 select c.transaction_id, c.kind, c.posted_at, c.posted_us, c.operation_id, c.invoice_id, c.case_id, c.currency, c.exponent,

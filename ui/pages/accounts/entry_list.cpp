@@ -3,6 +3,7 @@
 #include "sql_console.h"
 #include "ui/pages/accounts/account_list.h"
 #include "ui/pages/accounts/account_words.h"
+#include "ui/records/actions/day_words.h"
 #include "ui/toolkit/db/list_query.h"
 
 #include <QCoreApplication>
@@ -34,7 +35,7 @@ Cells entryCells(const Row& row)
     const std::optional amount = Amount{moved == INT64_MIN ? moved : std::abs(moved),
                                         static_cast<int>(row.int64("exponent")), row.text("currency")};
     return {{"#id", row.text("transaction_id") + u'/' + row.asText("line")},
-            {"entry", entryWord(row.text("entry_kind"))},
+            {"entry", actions::withLedgerDay(entryWord(row.text("entry_kind")), row.text("ledger_day"))},
             {"other", counterparty(row)},
             {"debit", moved < 0 ? amount : std::nullopt},
             {"credit", moved > 0 ? amount : std::nullopt},
@@ -56,7 +57,7 @@ ListDeclaration entryList()
     using enum ColumnKind;
     return {
         .statement = ListQuery(sql::console::ledger::entries),
-        .columns = {Column{u"time"_s, EntryText::tr("Time"), Time, 172}.from("posted_us").withSort().required(),
+        .columns = {Column{u"time"_s, EntryText::tr("Time"), Time, 172}.from("recorded_us").withSort().required(),
                     Column{u"entry"_s, EntryText::tr("Entry"), Text, 160},
                     Column{u"payment"_s, EntryText::tr("Record"), Id, 88}.from("record").dropped(1),
                     Column{u"reference"_s, EntryText::tr("Invoice or reference"), Text, 160},

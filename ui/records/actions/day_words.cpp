@@ -39,6 +39,13 @@ QString dayCloseProgress(const QJsonObject& progress)
         .arg(entries, formatter().date(untilUs) + u' ' + formatter().shortTime(untilUs));
 }
 
+QString withLedgerDay(const QString& kind, const QString& ledgerDay)
+{
+    return ledgerDay.isEmpty()
+               ? kind
+               : DayWords::tr("%1, for %2", "an entry's kind and its ledger day").arg(kind, dayText(ledgerDay));
+}
+
 QString dayItemTitle(const QString& kind)
 {
     static const QHash<QString, const char*> titles{
