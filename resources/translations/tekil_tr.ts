@@ -5327,6 +5327,11 @@
         <source>Missing statement</source>
         <translation>Eksik ekstre</translation>
     </message>
+    <message>
+        <source>%1, for %2</source>
+        <comment>an entry&apos;s kind and its ledger day</comment>
+        <translation>%1, %2 için</translation>
+    </message>
 </context>
 <context>
     <name>DeclineCodes</name>
@@ -12416,14 +12421,6 @@
 <context>
     <name>Report</name>
     <message>
-        <source>Customer</source>
-        <translation>Müşteri</translation>
-    </message>
-    <message>
-        <source>Merchant</source>
-        <translation>İşyeri</translation>
-    </message>
-    <message>
         <source>Time</source>
         <translation>Zaman</translation>
     </message>
@@ -12438,26 +12435,6 @@
     <message>
         <source>Account</source>
         <translation>Hesap</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Hesap adı</translation>
-    </message>
-    <message>
-        <source>Total debits</source>
-        <translation>Borç toplamı</translation>
-    </message>
-    <message>
-        <source>Total credits</source>
-        <translation>Alacak toplamı</translation>
-    </message>
-    <message>
-        <source>Debit balance</source>
-        <translation>Borç bakiyesi</translation>
-    </message>
-    <message>
-        <source>Credit balance</source>
-        <translation>Alacak bakiyesi</translation>
     </message>
     <message>
         <source>Debit</source>
@@ -12544,24 +12521,12 @@
         <translation>Günlük mutabakat</translation>
     </message>
     <message>
-        <source>Debits, credits and balance of every account at the end of a day.</source>
-        <translation>Her hesabın gün sonu itibarıyla borç, alacak ve bakiyesi.</translation>
-    </message>
-    <message>
         <source>The entries of one account, with opening, running and closing balances.</source>
         <translation>Bir hesabın hareketleri; devreden, ara ve kapanış bakiyeleriyle.</translation>
     </message>
     <message>
         <source>Each day&apos;s completed payments, compared with the settlement files.</source>
         <translation>Her günün tamamlanan ödemeleri ile mutabakat dosyalarının karşılaştırması.</translation>
-    </message>
-    <message>
-        <source>As of</source>
-        <translation>Tarih</translation>
-    </message>
-    <message>
-        <source>%1, end of day</source>
-        <translation>%1, gün sonu</translation>
     </message>
     <message>
         <source>Period</source>
@@ -12602,6 +12567,10 @@
     <message>
         <source>Sales, refunds, fees and payouts of a provider or a merchant.</source>
         <translation>Bir sağlayıcının veya işyerinin satışları, iadeleri, komisyonları ve hakedişleri.</translation>
+    </message>
+    <message>
+        <source>Opening balance, debits, credits and closing balance of each account code.</source>
+        <translation>Her hesap kodunun açılış bakiyesi, borç, alacak ve kapanış bakiyesi.</translation>
     </message>
 </context>
 <context>
@@ -22526,22 +22495,6 @@
 <context>
     <name>tekil::ui::reports::ReportForm</name>
     <message>
-        <source>Account number</source>
-        <translation>Hesap numarası</translation>
-    </message>
-    <message>
-        <source>As of</source>
-        <translation>Tarih</translation>
-    </message>
-    <message>
-        <source>Enter a number from the Accounts page.</source>
-        <translation>Hesaplar sayfasındaki bir hesap numarasını girin.</translation>
-    </message>
-    <message>
-        <source>Account %1 does not exist.</source>
-        <translation>%1 numaralı hesap bulunamadı.</translation>
-    </message>
-    <message>
         <source>Period</source>
         <translation>Dönem</translation>
     </message>
@@ -22564,6 +22517,14 @@
     <message>
         <source>%1 (merchant)</source>
         <translation>%1 (işyeri)</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>Hesap</translation>
+    </message>
+    <message>
+        <source>Choose an account from the list.</source>
+        <translation>Listeden bir hesap seçin.</translation>
     </message>
 </context>
 <context>

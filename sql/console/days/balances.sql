@@ -11,4 +11,3 @@ select b.account_code, b.account_name, b.currency, b.exponent,
   from console.trial_balance(:first_day::date, :last_day::date) b
 window total as (partition by b.currency)
  order by b.currency <> (select console.main_currency()), b.currency, b.account_code collate "C"
- limit :limit

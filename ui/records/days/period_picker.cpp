@@ -37,13 +37,6 @@ void PeriodPicker::setToday(QDate today)
         applyPreset();
 }
 
-void PeriodPicker::setSingleDay(bool isSingle)
-{
-    m_preset->setHidden(isSingle);
-    m_firstField->setHidden(isSingle);
-    applyPreset();
-}
-
 void PeriodPicker::choose(Preset preset)
 {
     m_preset->setCurrentIndex(static_cast<int>(preset));
@@ -92,7 +85,7 @@ void PeriodPicker::applyPreset()
 void PeriodPicker::readFields()
 {
     const QDate last = m_lastField->day();
-    const QDate first = m_firstField->isHidden() ? std::min(m_first, last) : m_firstField->day();
+    const QDate first = m_firstField->day();
     QString error;
     for (const DayField* field : {m_lastField, m_firstField})
         if (field->day().year() < 2000 || field->day().year() > 2199)

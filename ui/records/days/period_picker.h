@@ -28,7 +28,6 @@ public:
     explicit PeriodPicker(QDate today);
 
     void setToday(QDate today); // a preset moves with it
-    void setSingleDay(bool isSingle); // shows only the last day
     void choose(Preset preset);
     QString choice() const; // for restore(), in any language
     void restore(const QString& choice);

@@ -73,15 +73,11 @@ QVector<SnapshotRecord> accountRecords(const QString& id, const Rows& accounts)
 
 } // namespace
 
-TableExport trialBalanceTable(const QString& firstDay, const QString& lastDay)
+void addTrialBalanceColumns(TableExport& table)
 {
-    TableExport table{.title = TrialBalanceView::tr("Trial balance"),
-                      .query = statement(sql::console::days::balances,
-                                         {{u":first_day"_s, firstDay}, {u":last_day"_s, lastDay}, {u":limit"_s, {}}}),
-                      .columns = balanceColumns(),
-                      .cells = [](const Row& row) { return balanceCells(codeTitle(row), row); }};
+    table.columns = balanceColumns();
+    table.cells = [](const Row& row) { return balanceCells(codeTitle(row), row); };
     table.useField(u"currency"_s, ColumnKind::Currency, "currency");
-    return table;
 }
 
 TrialBalanceView::TrialBalanceView(Session* session)
@@ -107,7 +103,8 @@ void TrialBalanceView::showDays(const QString& firstDay, const QString& lastDay,
     m_lastDay = lastDay;
     m_rows.clear();
     m_accounts.clear();
-    read(trialBalanceTable(firstDay, lastDay).query, [this](const Rows& rows) { m_rows = rows; });
+    read(statement(sql::console::days::balances, {{u":first_day"_s, firstDay}, {u":last_day"_s, lastDay}}),
+         [this](const Rows& rows) { m_rows = rows; });
 }
 
 void TrialBalanceView::read(const Query& query, const std::function<void(const Rows&)>& keep)

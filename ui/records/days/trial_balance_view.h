@@ -17,8 +17,8 @@ class SnapshotModel;
 
 namespace tekil::ui::days {
 
-// Its statement and columns. An export adds the totals of each currency.
-TableExport trialBalanceTable(const QString& firstDay, const QString& lastDay);
+// The same columns for an export, from the rows of sql/console/reports/trial_balance.sql.
+void addTrialBalanceColumns(TableExport& table);
 
 class TrialBalanceView : public RecordTable {
     Q_OBJECT

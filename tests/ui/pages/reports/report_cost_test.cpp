@@ -75,6 +75,17 @@ class ReportCostTest : public QObject {
         return query;
     }
 
+    static Query customerAccounts(int day)
+    {
+        const QString date = QDate(2024, 3, day).toString(Qt::ISODate);
+        return statement(sql::console::days::balanceAccounts, {{u":first_day"_s, date},
+                                                               {u":last_day"_s, date},
+                                                               {u":code"_s, u"2000"_s},
+                                                               {u":currency"_s, u"TRY"_s},
+                                                               {u":exponent"_s, 2},
+                                                               {u":limit"_s, 200}});
+    }
+
     static Query lines(const History& history, const QString& order, const QString& after = {}, qint64 cursor = 0)
     {
         ListQuery list(sql::console::reconciliation::fileLines);
@@ -128,9 +139,9 @@ private Q_SLOTS:
         compareCost([kind](const History&) { return report(Report(kind), 5); });
     }
 
-    void aClosedDaysTrialBalanceReadsNoEntries()
+    void theAccountsOfAClosedDaysTrialBalanceReadNoEntries()
     {
-        compareCost([](const History&) { return report(Report::TrialBalance, 1); });
+        compareCost([](const History&) { return customerAccounts(1); });
     }
 
     void theListOfFilesReadsNoMatchedLines()
@@ -166,12 +177,10 @@ private Q_SLOTS:
     {
         for (const int day : {1, 2, 3}) {
             const std::string start = "timestamptz '2024-03-0" + std::to_string(day) + " 00:00+03'";
-            QCOMPARE(joined(m_large->read(report(Report::TrialBalance, day)).first, {0, 7, 8}),
-                     m_large->console.sql(
-                         "select string_agg(figures, ' ' order by account_id) from (select account_id, concat_ws(' ', "
-                         "account_id, sum(greatest(-amount_minor, 0)), sum(greatest(amount_minor, 0))) as figures from "
-                         "tekil.ledger_entry where posted_at < "
-                         + start + " + '1 day' group by 1) a"));
+            QCOMPARE(joined(m_large->read(customerAccounts(day)).first, {0, 7}),
+                     m_large->console.sql("select '101 ' || -sum(amount_minor) from tekil.ledger_entry where "
+                                          "account_id = 101 and posted_at < "
+                                          + start + " + '1 day'"));
             QCOMPARE(joined(m_large->read(report(Report::Statement, day)).first.first(1), {8}),
                      m_large->console.sql("select sum(amount_minor) from tekil.ledger_entry where account_id = 101 "
                                           "and posted_at < "

@@ -1,5 +1,6 @@
 // The reports against figures worked out by hand. Istanbul's 5 March begins on 4 March at 21:00 UTC.
 #include "tests/support/process.h"
+#include "tests/support/ui_account_picker.h"
 #include "tests/support/ui_screens.h"
 #include "tests/ui/pages/reports/export_fixture.h"
 #include "ui/pages/books/reports/reports_page.h"
@@ -12,7 +13,7 @@ using namespace tekil::test;
 using namespace tekil::ui;
 using reports::Report;
 
-enum class Input : std::uint8_t { Account, FirstDay, LastDay };
+enum class Input : std::uint8_t { FirstDay, LastDay };
 
 class ReportsTest : public ConsoleTest {
     Q_OBJECT
@@ -22,7 +23,8 @@ class ReportsTest : public ConsoleTest {
     {
         m_console->sql("update tekil.ledger_calendar set time_zone = '" + zone.toStdString() + "'");
         m_page = static_cast<reports::ReportsPage*>(m_console->signInAt(u"reports"_s, login)->page());
-        m_page->form()->accountField()->setText(u"101"_s);
+        m_page->form()->chooseAccount(u"101"_s);
+        QTRY_COMPARE(m_page->form()->accountField()->number(), 101);
         m_page->choice()->setCurrentIndex(static_cast<int>(report));
         if (!first.isEmpty())
             enter(Input::FirstDay, first);
@@ -30,8 +32,7 @@ class ReportsTest : public ConsoleTest {
     }
     QLineEdit* field(Input input) const
     {
-        return input == Input::Account ? m_page->form()->accountField()
-                                       : m_page->findChildren<DayField*>().at(input == Input::FirstDay ? 0 : 1);
+        return m_page->findChildren<DayField*>().at(input == Input::FirstDay ? 0 : 1);
     }
     void enter(Input input, const QString& text) const
     {
@@ -101,45 +102,38 @@ private Q_SLOTS:
     void theTrialBalanceEndsWithTheBusinessDay()
     {
         seedMarch();
-        choose(Report::TrialBalance, {}, u"05.03.2024"_s);
-        QStringList rows = csv();
-        QCOMPARE(rows.first(), u"101,Customer: C-20418,3210.00,9000000.00,,8996790.00,TRY"_s);
-        QCOMPARE(rows.filter(u",0.00,210.00,,210.00,TRY"_s).size(), 1); // C went to the other merchant
-        QCOMPARE(rows.last(), u"Total,,9003210.00,9003210.00,9000000.00,9000000.00,TRY"_s);
-        choose(Report::TrialBalance, {}, u"2024-03-05"_s, u"UTC"_s, u"support1"_s);
-        QCOMPARE(csv().first(), u"101,Customer: •••18,43210.00,9000000.00,,8956790.00,TRY"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(m_page->preview(), kWait);
-        QCOMPARE(m_page->preview()->machineText(m_page->preview()->rowCount() - 1, 2), u"9043210.00"_s);
+        choose(Report::TrialBalance, u"05.03.2024"_s, u"05.03.2024"_s);
+        const QStringList rows = csv();
+        QCOMPARE(rows.at(1), u"2000 Customer accounts,-8999990.00,3200.00,0.00,-8996790.00,TRY"_s);
+        QCOMPARE(rows.last(), u"Total,0.00,3200.00,3200.00,0.00,TRY"_s);
+        choose(Report::TrialBalance, u"2024-03-05"_s, u"2024-03-05"_s, u"UTC"_s, u"support1"_s);
+        auto* view = m_page->findChild<days::TrialBalanceView*>();
+        QTRY_VERIFY_WITH_TIMEOUT(view->isVisible() && !view->isLoading(), kWait);
+        QCOMPARE(view->model()->machineText(0, 2), u"43000.00"_s);
+        Q_EMIT view->activated(u"2000 TRY"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(view->model()->rowOf(u"account/101"_s) > 0, kWait);
+        QCOMPARE(view->model()->machineText(view->model()->rowOf(u"account/101"_s), 0), u"Account 101 · •••18"_s);
     }
 
-    void eachFigureOfThePeriodReportOpensItsEntries()
+    void aStatementNeedsASelectedAccount()
     {
-        seedMarch();
-        const std::string merchant = m_console->sql("select merchant_id from tekil.payment where invoice_id = 'B'");
-        choose(Report::Period, u"2024-03-05"_s, u"2024-03-05"_s);
-        QComboBox* owner = m_page->form()->ownerField();
-        const QString key = u"merchant "_s + QString::fromStdString(merchant);
-        QTRY_VERIFY(owner->findData(key) >= 0);
-        owner->setCurrentIndex(owner->findData(key));
-        Q_EMIT owner->activated(owner->currentIndex());
-        QCOMPARE(csv(), (QStringList{u"Opening balance,,10.00,TRY"_s, u"Sales,1,200.00,TRY"_s, u"Refunds,0,0.00,TRY"_s,
-                                     u"Disputes,0,0.00,TRY"_s, u"Fees,0,0.00,TRY"_s, u"Reserves,0,0.00,TRY"_s,
-                                     u"Conversions,0,0.00,TRY"_s, u"Payouts,0,0.00,TRY"_s,
-                                     u"Closing balance,1,210.00,TRY"_s, u"Payouts in transit,0,0.00,TRY"_s}));
-        m_page->refreshNow();
-        QTRY_VERIFY_WITH_TIMEOUT(m_page->preview(), kWait);
-        for (const auto& [row, entries] : {std::pair(2, 0), {8, 1}, {9, 0}, {1, 1}}) {
-            QVERIFY(m_page->figures()->table()->select(QString::number(row)));
-            QTRY_VERIFY_WITH_TIMEOUT(m_page->entries()->model(), kWait);
-            QCOMPARE(m_page->entries()->model()->reportRows(), entries);
-        }
-        m_page->window()->resize(1366, 768);
+        choose(Report::Statement, u"2024-03-01"_s, u"2024-03-05"_s);
+        QCOMPARE(offeredAccounts(m_page->form()->accountField(), u"99999"_s), QStringList{u"No account matches."_s});
+        m_page->acts()->button(u"pdf"_s)->click();
         settle();
-        shootScreens(*m_page->window(), u"period-report"_s);
-        const QString entry = linesOf(save(u"entries"_s)).at(1);
-        QVERIFY2(entry.startsWith(u"2024-03-05,") && entry.endsWith(u",B,,200.00,TRY"), qPrintable(entry));
-        QVERIFY(m_page->figures()->table()->select(u"0"_s));
-        QVERIFY(!m_page->entries()->model() && !m_page->acts()->button(u"entries"_s)->isEnabled());
+        QCOMPARE(m_page->form()->accountRow()->note()->text(), u"Choose an account from the list."_s);
+        QVERIFY(!m_page->findChild<QFileDialog*>());
+    }
+
+    void aBackdatedEntryShowsItsTrueTimeAndItsLedgerDay()
+    {
+        m_console->sql("select tekil.post_or_owe(gen_random_uuid(), 'transfer', tekil.system_account('loss', 'TRY', "
+                       "null), 101, 700, 'test', null, null, '2024-03-05')");
+        choose(Report::Statement, u"2024-03-05"_s, u"2024-03-05"_s);
+        const QString entry = csv().at(1);
+        const QString today = QString::fromStdString(
+            m_console->sql("select (max(recorded_at) at time zone 'UTC')::date from tekil.ledger_transaction"));
+        QVERIFY2(entry.startsWith(today) && entry.contains(u", for 2024-03-05"_s), qPrintable(entry));
     }
 
     void aStatementRunsFromOpeningToClosingBalance()
@@ -188,9 +182,9 @@ private Q_SLOTS:
                  qPrintable(rows.at(1)));
         QCOMPARE(rows.at(2), u",,40.00,75.00,,TRY,,,"_s);
         m_page->window()->resize(1440, 900);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_page->findChild<RecordTable*>() && m_page->findChild<RecordTable*>()->model()->rowCount() == 3, kWait);
-        const RecordView* preview = m_page->findChild<RecordTable*>()->mainView();
+        QTRY_VERIFY_WITH_TIMEOUT(m_page->figures()->table() && m_page->figures()->table()->model()->rowCount() == 3,
+                                 kWait);
+        const RecordView* preview = m_page->figures()->table()->mainView();
         QTRY_VERIFY_WITH_TIMEOUT(preview->horizontalHeader()->length() <= preview->viewport()->width(),
                                  kWait); // up to Approvers
     }
@@ -215,8 +209,6 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("input");
         QTest::addColumn<QString>("text");
-        QTest::newRow("no account") << int(Input::Account) << u"999"_s;
-        QTest::newRow("no number") << int(Input::Account) << u"1e3"_s;
         QTest::newRow("no day") << int(Input::FirstDay) << u"2024-02-30"_s;
         QTest::newRow("before 1970") << int(Input::FirstDay) << u"0024-03-01"_s;
         QTest::newRow("after the end") << int(Input::FirstDay) << u"2024-03-06"_s;
@@ -231,8 +223,7 @@ private Q_SLOTS:
         m_page->acts()->button(u"pdf"_s)->click();
         settle();
         const reports::ReportForm* form = m_page->form();
-        QCOMPARE((Input(input) == Input::Account ? form->accountRow() : form->periodRow())->note()->kind(),
-                 FieldNote::Kind::Wrong);
+        QCOMPARE(form->periodRow()->note()->kind(), FieldNote::Kind::Wrong);
         QCOMPARE(field(Input(input))->text(), text);
         QVERIFY(!m_page->findChild<QFileDialog*>());
     }

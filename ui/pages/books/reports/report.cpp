@@ -4,8 +4,9 @@
 #include "sql_console.h"
 #include "ui/pages/books/reports/period_report.h"
 #include "ui/records/actions/action_words.h"
+#include "ui/records/actions/day_words.h"
 #include "ui/records/cases/case_kinds.h"
-#include "ui/records/days/account_names.h"
+#include "ui/records/days/trial_balance_view.h"
 #include "ui/toolkit/db/list_query.h"
 #include "ui/toolkit/widgets/text/day.h"
 
@@ -20,11 +21,6 @@ namespace {
 struct Text {
     Q_DECLARE_TR_FUNCTIONS(Report)
 };
-
-QString accountType(const QString& code)
-{
-    return code == u"customer" ? Text::tr("Customer") : code == u"merchant" ? Text::tr("Merchant") : purposeTitle(code);
-}
 
 // The currency is in field `currency`, and its exponent in the next.
 void addMoney(TableExport& table, const QString& id, int field, int currency, const QString& title)
@@ -42,25 +38,14 @@ void addEntryHead(TableExport& table)
 {
     table.useField(u"time"_s, ColumnKind::Time, 0, Text::tr("Time"));
     table.setColumn(
-        u"type"_s, ColumnKind::Text, [](const Row& row) { return actions::entryKindWord(row.text(1)); },
+        u"type"_s, ColumnKind::Text,
+        [](const Row& row) {
+            return actions::withLedgerDay(actions::entryKindWord(row.text(1)), row.text("ledger_day"));
+        },
         Text::tr("Type"));
     table.useField(u"transaction"_s, ColumnKind::Id, 2, Text::tr("Transaction"));
     table.columns.back().dropOrder = 1; // in a narrow preview
     table.useField(u"invoice"_s, ColumnKind::Text, 3, Text::tr("Invoice or reference"));
-}
-
-void addTrialBalanceColumns(TableExport& table)
-{
-    table.setColumn(
-        u"account"_s, ColumnKind::Text, [](const Row& row) { return QString::number(row.int64(0)); },
-        Text::tr("Account"));
-    table.columns.back().whole = true;
-    table.setColumn(u"name"_s, ColumnKind::Text, accountName, Text::tr("Name"));
-    addMoney(table, u"debits"_s, 7, 5, Text::tr("Total debits"));
-    addMoney(table, u"credits"_s, 8, 5, Text::tr("Total credits"));
-    addMoney(table, u"debitBalance"_s, 9, 5, Text::tr("Debit balance"));
-    addMoney(table, u"creditBalance"_s, 10, 5, Text::tr("Credit balance"));
-    table.useField(u"currency"_s, ColumnKind::Currency, 5);
 }
 
 void addStatementColumns(TableExport& table)
@@ -132,13 +117,6 @@ QString dayStarts(const Parameters& parameters)
 
 } // namespace
 
-QString accountName(const Row& row)
-{
-    const bool isSystem = row.text(1) == u"system"_s;
-    const QString name = row.text(isSystem ? 4 : 2);
-    return accountType(row.text(isSystem ? 3 : 1)) + (name.isEmpty() ? QString() : u": "_s + name);
-}
-
 QString titleOf(Report report)
 {
     switch (report) {
@@ -155,7 +133,8 @@ QString descriptionOf(Report report)
 {
     switch (report) {
     case Report::Period: return Text::tr("Sales, refunds, fees and payouts of a provider or a merchant.");
-    case Report::TrialBalance: return Text::tr("Debits, credits and balance of every account at the end of a day.");
+    case Report::TrialBalance:
+        return Text::tr("Opening balance, debits, credits and closing balance of each account code.");
     case Report::Statement: return Text::tr("The entries of one account, with opening, running and closing balances.");
     case Report::Corrections:
         return Text::tr("Posted refunds, write-offs, adjustments and chargebacks, with their approvers.");
@@ -172,26 +151,21 @@ TableExport reportTable(Report report, const Parameters& parameters)
     TableExport table{.title = titleOf(report), .zone = parameters.zone};
     QVector<std::pair<QString, QVariant>> values{
         {u":limit"_s, {}}, {u":until_us"_s, qint64{dayStartUs(parameters.lastDay.addDays(1), parameters.zone)}}};
-    if (report == Report::TrialBalance) {
-        table.filter = u"to:%1 zone:%2"_s.arg(last, zone);
-        table.facts.append({Text::tr("As of"), Text::tr("%1, end of day").arg(last)});
-    } else {
-        table.filter = u"from:%1 to:%2 zone:%3"_s.arg(first, last, zone);
-        table.facts.append({Text::tr("Period"), u"%1 – %2"_s.arg(first, last)});
-        values.append({u":from_us"_s, qint64{dayStartUs(parameters.firstDay, parameters.zone)}});
-    }
+    table.filter = u"from:%1 to:%2 zone:%3"_s.arg(first, last, zone);
+    table.facts.append({Text::tr("Period"), u"%1 – %2"_s.arg(first, last)});
+    values.append({u":from_us"_s, qint64{dayStartUs(parameters.firstDay, parameters.zone)}});
     table.facts.append({Text::tr("Time zone"), zone});
     switch (report) {
     case Report::Period: return periodTable(parameters);
     case Report::TrialBalance:
         table.subject = u"report trial_balance"_s;
-        values.append({u":last_day"_s, last});
-        table.query = statement(sql::console::reports::trialBalance, values);
-        addTrialBalanceColumns(table);
+        table.query = statement(sql::console::reports::trialBalance,
+                                {{u":first_day"_s, first}, {u":last_day"_s, last}, {u":limit"_s, {}}});
+        days::addTrialBalanceColumns(table);
         break;
     case Report::Statement:
         table.subject = u"report account_statement"_s;
-        table.facts.prepend({Text::tr("Account"), u"%1 (%2)"_s.arg(parameters.accountId).arg(parameters.accountName)});
+        table.facts.prepend({Text::tr("Account"), parameters.accountName});
         values.append({u":account_id"_s, qint64{parameters.accountId}});
         table.query = statement(sql::console::reports::statement, values);
         addStatementColumns(table);

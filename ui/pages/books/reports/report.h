@@ -24,7 +24,7 @@ struct Owner {
     bool operator==(const Owner&) const = default;
 };
 
-// Both days are included. The trial balance uses only the last.
+// Both days are included.
 struct Parameters {
     QDate firstDay, lastDay;
     QTimeZone zone;
@@ -36,7 +36,5 @@ struct Parameters {
 QString titleOf(Report report);
 QString descriptionOf(Report report);
 TableExport reportTable(Report report, const Parameters& parameters);
-// From a row of sql/console/reports/account.sql.
-QString accountName(const Row& row);
 
 } // namespace tekil::ui::reports

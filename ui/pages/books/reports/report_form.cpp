@@ -7,8 +7,6 @@
 
 #include <QBoxLayout>
 #include <QComboBox>
-#include <QLineEdit>
-#include <QTimer>
 
 #include <algorithm>
 
@@ -18,13 +16,13 @@ using namespace Qt::Literals::StringLiterals;
 
 ReportForm::ReportForm(Session* session)
     : m_session(session), m_period(new PeriodPicker(businessToday(*session))), m_owner(new QComboBox),
-      m_account(new QLineEdit), m_periodRow(new FormRow({}, m_period)),
+      m_account(new AccountPicker(session, AccountPicker::Scope::All)), m_periodRow(new FormRow({}, m_period)),
       m_ownerRow(new FormRow(tr("Provider or merchant"), m_owner)), m_accountRow(new FormRow({}, m_account))
 {
     auto* line = new QHBoxLayout(this);
     line->setContentsMargins(px(16), px(12), px(16), px(4));
     line->setSpacing(px(12));
-    m_accountRow->setFixedWidth(px(260));
+    m_accountRow->setFixedWidth(px(340));
     m_ownerRow->setFixedWidth(px(260));
     m_owner->setAccessibleName(tr("Provider or merchant"));
     line->addWidget(m_periodRow, 0, Qt::AlignTop);
@@ -40,11 +38,10 @@ ReportForm::ReportForm(Session* session)
         m_ownerKey = m_owners.at(index).key();
         Q_EMIT changed();
     });
-    auto* pause = new QTimer(this);
-    pause->setSingleShot(true);
-    pause->setInterval(300);
-    connect(m_account, &QLineEdit::textEdited, pause, qOverload<>(&QTimer::start));
-    connect(pause, &QTimer::timeout, this, &ReportForm::changed);
+    connect(m_account, &AccountPicker::accountChanged, this, [this] {
+        if (m_report == Report::Statement)
+            Q_EMIT changed();
+    });
 }
 
 void ReportForm::setReport(Report report)
@@ -52,12 +49,18 @@ void ReportForm::setReport(Report report)
     m_report = report;
     m_session->cancel(m_lookup);
     const QString zone = QString::fromUtf8(businessZone(*m_session).id());
-    m_periodRow->setLabel((report == Report::TrialBalance ? tr("As of") : tr("Period")) + u" · "_s + zone);
-    m_period->setSingleDay(report == Report::TrialBalance);
+    m_periodRow->setLabel(tr("Period") + u" · "_s + zone);
     m_ownerRow->setVisible(report == Report::Period);
-    m_accountRow->setLabel(tr("Account number"));
+    m_accountRow->setLabel(tr("Account"));
     m_accountRow->setVisible(report == Report::Statement);
-    m_account->setAccessibleName(tr("Account number"));
+    m_account->setAccessibleName(tr("Account"));
+}
+
+void ReportForm::chooseAccount(const QString& number)
+{
+    const qint64 id = number.toLongLong();
+    if (id != m_account->number())
+        m_account->choose(id > 0 ? QJsonObject{{u"accountId"_s, id}} : QJsonObject());
 }
 
 void ReportForm::submit(std::function<void(const Parameters&)> then)
@@ -68,26 +71,15 @@ void ReportForm::submit(std::function<void(const Parameters&)> then)
     if (m_periodRow->note()->kind() == FieldNote::Kind::Wrong)
         return;
     const Parameters given{m_period->first(), std::min(m_period->last(), today), businessZone(*m_session),
-                           m_account->text().trimmed().toLongLong()};
+                           m_account->number(), m_account->text()};
     if (m_report == Report::Period)
         return submitWithOwner(given, std::move(then));
     if (m_report != Report::Statement)
         return then(given);
-    if (given.accountId <= 0)
-        return m_accountRow->setNote(m_account->text().isEmpty() ? FieldNote::Kind::Plain : FieldNote::Kind::Wrong,
-                                     tr("Enter a number from the Accounts page."));
-    const Query query = statement(sql::console::reports::account, {{u":account_id"_s, qint64{given.accountId}}});
-    const auto received = [this, given, then = std::move(then)](const Answer& answer) {
-        if (answer.error)
-            return m_accountRow->setNote(FieldNote::Kind::Wrong, problemOf(*answer.error).what);
-        if (answer.rows.front().isEmpty())
-            return m_accountRow->setNote(FieldNote::Kind::Wrong, tr("Account %1 does not exist.").arg(given.accountId));
-        Parameters parameters = given;
-        parameters.accountName = accountName(answer.rows.front().front());
-        m_accountRow->setNote(FieldNote::Kind::Understood, parameters.accountName);
-        then(parameters);
-    };
-    m_lookup = m_session->ask(Lane::Inspector, {query}, this, received);
+    const bool isChosen = given.accountId > 0;
+    m_accountRow->setNote(FieldNote::Kind::Plain, isChosen ? QString() : tr("Choose an account from the list."));
+    if (isChosen)
+        then(given);
 }
 
 void ReportForm::submitWithOwner(const Parameters& given, std::function<void(const Parameters&)> then)

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "ui/pages/books/reports/report.h"
+#include "ui/records/days/account_picker.h"
 #include "ui/records/days/period_picker.h"
 #include "ui/toolkit/db/session.h"
 #include "ui/toolkit/widgets/inputs/form_dialog.h"
 
 class QComboBox;
-class QLineEdit;
 
 namespace tekil::ui::reports {
 
@@ -17,13 +17,14 @@ public:
     explicit ReportForm(Session* session);
 
     void setReport(Report report);
-    // Calls `then` if every field is valid. The owners, or a statement's account, are looked up first.
+    // Calls `then` if every field is valid. The owners of a period report are looked up first.
     void submit(std::function<void(const Parameters&)> then);
     PeriodPicker* period() const { return m_period; }
     QString ownerKey() const { return m_ownerKey; } // see Owner::key
+    void chooseAccount(const QString& number);
     void chooseOwner(const QString& key) { m_ownerKey = key; } // from the next submit() on
     QComboBox* ownerField() const { return m_owner; }
-    QLineEdit* accountField() const { return m_account; }
+    AccountPicker* accountField() const { return m_account; }
     FormRow* periodRow() const { return m_periodRow; }
     FormRow* accountRow() const { return m_accountRow; }
 
@@ -37,7 +38,7 @@ private:
     Session* m_session;
     PeriodPicker* m_period;
     QComboBox* m_owner;
-    QLineEdit* m_account;
+    AccountPicker* m_account;
     FormRow *m_periodRow, *m_ownerRow, *m_accountRow;
     QVector<Owner> m_owners;
     QString m_ownerKey;

@@ -5,7 +5,6 @@
 #include "ui/toolkit/widgets/text/format.h"
 
 #include <QBoxLayout>
-#include <QLineEdit>
 
 namespace tekil::ui::reports {
 
@@ -13,7 +12,9 @@ using namespace Qt::Literals::StringLiterals;
 
 ReportsPage::ReportsPage(Session* session)
     : m_session(session), m_header(this), m_choice(new QComboBox), m_form(new ReportForm(session)),
-      m_actions(new ActionBar), m_preview(new ReportPreview(session)), m_entries(new ReportPreview(session))
+      m_actions(new ActionBar), m_preview(new ReportPreview(session)), m_entries(new ReportPreview(session)),
+      m_balances(new days::TrialBalanceView(session)),
+      m_balancesNote(new Label(days::TrialBalanceView::note(), Face::Second, QFont::Normal, Ink::Second))
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -24,7 +25,10 @@ ReportsPage::ReportsPage(Session* session)
     previews->setSpacing(px(16));
     previews->addWidget(m_preview, 1);
     previews->addWidget(m_entries, 2);
+    previews->addWidget(m_balances, 1);
     column->addLayout(previews, 1);
+    column->addWidget(m_balancesNote);
+    m_balancesNote->setContentsMargins(px(16), px(6), px(16), px(6));
     m_header.columns->hide();
     m_header.exportButton->hide();
     m_header.title->setText(word());
@@ -38,6 +42,8 @@ ReportsPage::ReportsPage(Session* session)
     connect(m_preview, &ReportPreview::changed, this, &DeskPage::statusChanged);
     connect(m_entries, &ReportPreview::changed, this, &DeskPage::statusChanged);
     connect(m_preview, &ReportPreview::rowChosen, this, &ReportsPage::openFigure);
+    connect(m_balances, &days::TrialBalanceView::accountWanted, this,
+            [this](const QString& number) { Q_EMIT recordWanted(u"accounts"_s, number); });
     connect(m_actions, &ActionBar::triggered, this, &ReportsPage::trigger);
     connect(m_form, &ReportForm::changed, this, &ReportsPage::refreshNow);
     connect(m_choice, &QComboBox::currentIndexChanged, this, &ReportsPage::showReport);
@@ -50,14 +56,14 @@ void ReportsPage::showFiltered(const QString& filter)
         return;
     m_choice->setCurrentIndex(static_cast<int>(Report::Statement));
     m_form->period()->choose(PeriodPicker::Preset::ThirtyDays);
-    m_form->accountField()->setText(filter.section(u' ', 1));
+    m_form->chooseAccount(filter.section(u' ', 1));
     refreshNow();
 }
 
 PagePlace ReportsPage::place() const
 {
     return {QString::number(m_choice->currentIndex()) + u' ' + m_form->period()->choice(),
-            report() == Report::Period ? m_form->ownerKey() : m_form->accountField()->text()};
+            report() == Report::Period ? m_form->ownerKey() : QString::number(m_form->accountField()->number())};
 }
 
 void ReportsPage::goTo(const PagePlace& place)
@@ -68,7 +74,7 @@ void ReportsPage::goTo(const PagePlace& place)
     if (index == static_cast<int>(Report::Period))
         m_form->chooseOwner(place.record);
     else
-        m_form->accountField()->setText(place.record);
+        m_form->chooseAccount(place.record);
     m_choice->setCurrentIndex(index);
     m_form->period()->restore(place.filter.section(u' ', 1));
     refreshNow();
@@ -88,7 +94,10 @@ void ReportsPage::trigger(const QString& action)
         if (action == u"pdf"_s)
             return exportPdf(this, *m_session, table);
         m_shown = parameters;
-        m_preview->load(table);
+        if (report() == Report::TrialBalance)
+            m_balances->showDays(parameters.firstDay.toString(Qt::ISODate), parameters.lastDay.toString(Qt::ISODate));
+        else
+            m_preview->load(table);
     });
 }
 
@@ -123,6 +132,7 @@ void ReportsPage::clearPreview()
 {
     m_figure.reset();
     m_actions->setAllowed(u"entries"_s, false);
+    m_balances->forget();
     m_preview->clear();
     m_entries->clear(tr("Select a figure to see its entries."));
 }
@@ -143,6 +153,9 @@ void ReportsPage::showReport()
 {
     m_header.subtitle->setText(descriptionOf(report()));
     m_form->setReport(report());
+    m_preview->setVisible(report() != Report::TrialBalance);
+    for (QWidget* part : QWidgetList{m_balances, m_balancesNote})
+        part->setVisible(report() == Report::TrialBalance);
     m_entries->setVisible(report() == Report::Period);
     m_actions->setOffered(u"entries"_s, report() == Report::Period);
     refreshNow();

@@ -3,6 +3,7 @@
 
 #include "ui/pages/books/reports/report_form.h"
 #include "ui/pages/books/reports/report_preview.h"
+#include "ui/records/days/trial_balance_view.h"
 #include "ui/toolkit/lists/page_header.h"
 #include "ui/toolkit/widgets/inputs/action_bar.h"
 
@@ -52,6 +53,8 @@ private:
     ReportForm* m_form;
     ActionBar* m_actions;
     ReportPreview *m_preview, *m_entries;
+    days::TrialBalanceView* m_balances;
+    Label* m_balancesNote;
     Parameters m_shown;
     std::optional<TableExport> m_figure;
 };
