@@ -3606,6 +3606,14 @@ CREATE TABLE unsettled_sum (
 CREATE INDEX unsettled_sum_account ON unsettled_sum USING btree (account_id);
 CREATE INDEX unsettled_sum_spent ON unsettled_sum USING btree (currency) WHERE amount_minor <= 0::numeric;
 
+-- The kind of posting that a void transaction reverses. Earlier voids have no row.
+CREATE TABLE void_reversal (
+    transaction_id uuid NOT NULL,
+    kind text NOT NULL,
+    CONSTRAINT void_reversal_pkey PRIMARY KEY (transaction_id)
+);
+CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON void_reversal FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+
 -- The part of a fee batch that a void has reversed.
 CREATE TABLE voided_fee (
     transaction_id uuid NOT NULL,

@@ -263,7 +263,9 @@ begin
                            || int8send(e.amount_minor) || timestamptz_send(e.posted_at)
                            || coalesce(uuid_send(t.operation_id), '')), 1, 8), 'hex'))::bit(64)::bigint) as checksum
               from tekil.ledger_entry e
-             cross join lateral (select x.kind, x.operation_id from tekil.ledger_transaction x
+             cross join lateral (select x.operation_id, case x.kind when 'void' then tekil.voided_kind(x.transaction_id)
+                                                                    else x.kind end as kind
+                                   from tekil.ledger_transaction x
                                   where x.transaction_id = e.transaction_id offset 0) t
              where e.posted_at >= since and e.posted_at < until group by 1, 2, 3, 4),
         of_class as (

@@ -112,7 +112,8 @@ begin
                  tekil.utc_text(e.recorded_at),
                  coalesce(tekil.chart_account(chart, e.kind, e.account_code, e.amount_minor > 0) ->> 'account',
                           e.account_code), e.account_id::text,
-                 concat('Tekil ', tekil.posting_title(e.kind), ' of payment ' || coalesce(f.payment_id, e.operation_id),
+                 concat('Tekil ', case when e.is_void then 'void' else tekil.posting_title(e.kind) end,
+                        ' of payment ' || coalesce(f.payment_id, e.operation_id),
                         case e.kind when 'withdrawal_return' then (
                             select ' of withdrawal ' || p.withdrawal_id from tekil.withdrawal_posting p
                              where p.transaction_id = e.transaction_id) end),
@@ -173,10 +174,11 @@ create or replace view tekil.account_class (kind, purpose, code, name) as values
 create or replace view tekil.coded_entry as
 select e.transaction_id, e.line, e.account_id, e.amount_minor, e.currency, e.posted_at, t.kind, t.operation_id,
        concat_ws('-', coalesce(c.code, '9999'), a.provider_id) as account_code,
-       coalesce(t.recorded_at, e.posted_at) as recorded_at
+       coalesce(t.recorded_at, e.posted_at) as recorded_at, t.is_void
   from tekil.ledger_entry e
- cross join lateral (select x.kind, x.operation_id, x.recorded_at from tekil.ledger_transaction x
-                      where x.transaction_id = e.transaction_id offset 0) t
+ cross join lateral (select x.operation_id, x.recorded_at, x.kind = 'void' as is_void,
+                            case x.kind when 'void' then tekil.voided_kind(x.transaction_id) else x.kind end as kind
+                       from tekil.ledger_transaction x where x.transaction_id = e.transaction_id offset 0) t
  cross join lateral (select x.kind, x.purpose, x.provider_id from tekil.account x where x.account_id = e.account_id offset 0) a
   left join tekil.account_class c on (c.kind, c.purpose) = (a.kind, a.purpose);
 

@@ -66,7 +66,7 @@ create or replace function tekil.figured_entries(account bigint, since timestamp
                    operation_id uuid, figure text, amount_minor bigint)
     language sql stable rows 100
 as $$
-    select e.transaction_id, e.line, e.posted_at, coalesce(t.recorded_at, t.posted_at), t.kind, t.operation_id,
+    select e.transaction_id, e.line, e.posted_at, coalesce(t.recorded_at, t.posted_at), t.posted_kind, t.operation_id,
            coalesce(case when t.kind in ('adjustment', 'write_off') then (
                         select min(case when o.purpose = 'reserve' then 'reserves'
                                         when o.purpose = 'exchange' then 'conversions'
@@ -82,7 +82,9 @@ as $$
                     'adjustments'),
            e.amount_minor
       from tekil.ledger_entry e
-     cross join lateral (select * from tekil.ledger_transaction x where x.transaction_id = e.transaction_id offset 0) t
+     cross join lateral (select x.operation_id, x.posted_at, x.recorded_at, x.kind as posted_kind,
+                                case x.kind when 'void' then tekil.voided_kind(x.transaction_id) else x.kind end as kind
+                           from tekil.ledger_transaction x where x.transaction_id = e.transaction_id offset 0) t
      where e.account_id = account and e.posted_at >= since and e.posted_at < until
 $$;
 

@@ -70,7 +70,8 @@ begin
       join tekil.currency c on c.code = e.currency
      cross join lateral (
            select 0, format('%s (%s) %s', day_text, e.transaction_id, regexp_replace(
-                         concat_ws(', ', tekil.posting_title(e.kind), 'invoice ' || s.invoice_id, 'payout ' || s.payout,
+                         concat_ws(', ', case when e.is_void then 'void' else tekil.posting_title(e.kind) end,
+                                   'invoice ' || s.invoice_id, 'payout ' || s.payout,
                                    'merchant ' || s.merchant, s.reference,
                                    'dated ' || to_char(nullif(s.source_date, of_day), 'YYYY-MM-DD')),
                          '[;|[:cntrl:]]', ' ', 'g'))

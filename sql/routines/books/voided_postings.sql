@@ -1,6 +1,6 @@
 -- Reverses what a voided file has posted.
 
--- Posts one sum for each currency and day, on that day while it is open. Suspense replaces a closed account.
+-- Posts one sum for each kind, currency and day, on that day while it is open. Suspense replaces a closed account.
 create or replace function tekil.reverse_postings(plan tekil.void_plan, request uuid, posted_by text) returns void
     language plpgsql
     set search_path = pg_catalog
@@ -18,23 +18,28 @@ begin
     perform tekil.note_voided_postings(plan, request);
     for one in
         with voided as materialized (
-            select e.*, (e.posted_at at time zone zone)::date as day from tekil.voided_entries(plan) e),
-        summed as (
-            select md5(concat('void ', request, e.currency, e.day - date 'epoch'))::uuid as id, e.day, e.currency,
-                   e.account_id, -sum(e.amount_minor)::bigint as amount_minor,
-                   row_number() over (partition by e.currency, e.day order by e.account_id)::smallint as line
-              from voided e group by e.currency, e.day, e.account_id having sum(e.amount_minor) <> 0)
-        select s.id, s.day, array(select distinct v.account_id from voided v) as accounts,
+            select e.*, d.day,
+                   md5(concat('void ', request, e.currency, d.day - date 'epoch', e.kind, e.subject))::uuid as id
+              from tekil.entries_to_void(plan) e, lateral (select (e.posted_at at time zone zone)::date) d (day)),
+        summed as materialized (
+            select e.id, e.kind, e.day, e.currency, e.account_id, -sum(e.amount_minor)::bigint as amount_minor,
+                   row_number() over (partition by e.id order by e.account_id)::smallint as line
+              from voided e group by e.id, e.kind, e.currency, e.day, e.account_id having sum(e.amount_minor) <> 0),
+        noted as (
+            insert into tekil.void_reversal (transaction_id, kind) select s.id, s.kind from summed s where s.line = 1)
+        select s.day, array(select distinct v.account_id from voided v) as accounts,
+               array_agg(tekil.transaction_row(transaction_id => s.id, kind => 'void', posted_by => posted_by,
+                                               description => 'file ' || plan.file_id))
+                   filter (where s.line = 1) as transactions,
                array_agg(tekil.effect_row(operation_id => s.id, part => 'entry', line => s.line,
                    account_id => s.account_id, amount_minor => s.amount_minor, currency => s.currency)) as effects,
                array(select tekil.debt_movement_of(v.account_id, v.cause, -v.amount_minor) from voided v
                       where v.cause is not null and (v.currency, v.day) = (s.currency, s.day)) as movements
-          from summed s group by s.id, s.day, s.currency order by s.day desc, s.id
+          from summed s group by s.day, s.currency order by s.day desc, s.currency
     loop
         perform tekil.lock_accounts(one.accounts);
         perform tekil.post_dated(
-            array[tekil.transaction_row(transaction_id => one.id, kind => 'void', posted_by => posted_by,
-                                        description => 'file ' || plan.file_id)],
+            one.transactions,
             array(select tekil.effect_row(operation_id => e.operation_id, part => e.part, line => e.line,
                              account_id => case a.status when 'open' then a.account_id
                                                          else tekil.system_account('suspense', a.currency, null) end,
@@ -79,5 +84,15 @@ begin
         update tekil.settlement_file f set cleared_line = 0 -- a third report may have that fee too
          where f.file_id in (select r.file_id from tekil.settlement_repeat r where r.line_id = any (one.late_lines));
     end loop;
+end
+$$;
+
+-- The kind under which a void transaction counts in reports and journals: the one that it reverses.
+create or replace function tekil.voided_kind(id uuid) returns text
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+begin
+    return coalesce((select r.kind from tekil.void_reversal r where r.transaction_id = id), 'void');
 end
 $$;

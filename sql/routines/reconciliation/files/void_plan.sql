@@ -188,9 +188,11 @@ end
 $$;
 
 -- The ledger entries of a plan's postings. A batch of fees has a pair for each voided line. `cause` is set on the
--- side of a merchant's collection account; see tekil.reverse_write_offs.
-create or replace function tekil.voided_entries(plan tekil.void_plan)
-    returns table (account_id bigint, amount_minor bigint, currency text, posted_at timestamptz, cause uuid)
+-- side of a merchant's collection account; see tekil.reverse_write_offs. Postings of one kind and `subject` belong to
+-- the same figure of the period report.
+create or replace function tekil.entries_to_void(plan tekil.void_plan)
+    returns table (account_id bigint, amount_minor bigint, currency text, posted_at timestamptz, cause uuid, kind text,
+                   subject text)
     language plpgsql stable
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
@@ -203,7 +205,8 @@ begin
     select e.account_id, coalesce(case e.line when 1 then -1 else 1 end * f.amount_minor, e.amount_minor), e.currency,
            e.posted_at,
            case when 'collection' = case e.line when 1 then s.debit else s.credit end then tekil.settlement_cause(
-                    coalesce(f.payment_id, s.payment_id), s.withdrawal_id, s.payout_id, s.line_id) end
+                    coalesce(f.payment_id, s.payment_id), s.withdrawal_id, s.payout_id, s.line_id) end,
+           (select x.kind from tekil.ledger_transaction x where x.transaction_id = t.id), coalesce(s.debit, t.id::text)
       from unnest(plan.postings) t (id)
      cross join lateral (select * from tekil.ledger_entry x where x.transaction_id = t.id offset 0) e
       left join lateral (select * from tekil.settlement_posting x where x.transaction_id = t.id offset 0) s on true
@@ -268,7 +271,7 @@ as $$
 begin
     with entry as (
         select case when a.kind <> 'system' then a.account_id end as account_id, a.purpose, -e.amount_minor as minor, e.currency
-          from (select v.account_id, v.amount_minor, v.currency from tekil.voided_entries(plan) v
+          from (select v.account_id, v.amount_minor, v.currency from tekil.entries_to_void(plan) v
                 union all
                 select x.account_id, x.amount_minor, x.currency
                   from tekil.voided_bookings(plan) b join tekil.ledger_entry x using (transaction_id)) e

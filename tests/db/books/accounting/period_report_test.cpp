@@ -108,6 +108,38 @@ private Q_SLOTS:
                      + " that differ from its entries");
     }
 
+    void aVoidLowersTheFiguresThatItReverses()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.beOwnShop();
+        shop.books.moveTo("2024-02-01Z");
+        shop.day = QDate(2024, 3, 4);
+        shop.sell("a", 10'000);
+        shop.moveToDay();
+        const auto report = [&shop](std::int64_t fee) {
+            return shop.report({{"charge", 10'000, fee, "pi_a"},
+                                {"risk_reserved_funds", -fee * 2},
+                                {"other_adjustment", -fee / 10},
+                                {"payout", -fee * 10, 0, "po_550011"}});
+        };
+        QCOMPARE(shop.books.act("void_settlement", report(500)), "executed");
+        report(300);
+        const std::string figures
+            = "select string_agg(figure || ' ' || amount_minor, ', ' order by account_id, figure) "
+              "from tekil.period_report(array(select account_id from tekil.report_account), "
+              "'2024-03-04', '2024-03-04') where entries > 0 and figure !~ 'transit|balance'";
+        const std::string expected = "adjustments -30, fees -300, payouts -3000, sales 10000, "
+                                     "adjustments -30, fees -300, reserves -600, sales 10000";
+        QCOMPARE(shop.books.sql(figures), expected);
+        shop.books.call("fin2", "carry_day_items(gen_random_uuid(), '2024-03-04', null, 'later')");
+        QCOMPARE(shop.close(), "executed");
+        QCOMPARE(shop.books.sql("select sum(case when is_credit then -1 else 1 end * abs(amount_minor)) from "
+                                "tekil.day_posting where kind = 'fee' and account_code = '2200'")
+                     + shop.books.failedChecks(),
+                 "300");
+    }
+
     void everyKindOfPostingHasItsFigure()
     {
         const std::map<std::string, std::string> figures{{"adjustment", "adjustments"},
