@@ -173,8 +173,6 @@ void tell(const ImportReport& report, bool preview)
                     static_cast<long long>(report.lacking));
     if (!report.why.empty())
         std::printf("approval required: %s\n", report.why.c_str());
-    else if (report.waitsForLayout)
-        std::printf("approval required: the file is held until it is approved, or imported with --confirm-layout\n");
 }
 
 // Reads, maps and proves without a database.

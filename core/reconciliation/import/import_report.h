@@ -32,7 +32,6 @@ struct ImportReport {
     bool held = false; // they wait for two people
     bool released = false; // of KnownContent: what was held takes effect now, since it came by a trusted way
     std::int64_t confirmed = 0; // of KnownContent: waiting lines that are evidence now that every column is read
-    bool waitsForLayout = false; // it is held because nothing says what gross less net is
     bool confirmedLayout = false; // it had open questions, and this import has confirmed them
     // Above zero: it says that it is complete, and lacks so many completed payments that it is not believed.
     std::int64_t lacking = 0;

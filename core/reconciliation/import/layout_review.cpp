@@ -30,7 +30,7 @@ Outcome outcomeOf(const std::vector<LayoutQuestion>& open, bool confirms, bool i
     if (isTolerated && std::ranges::count(open, Kind::Contradiction, &LayoutQuestion::kind) == 0)
         return Outcome::Tolerated;
     const bool isDifference = std::ranges::all_of(open, [](const auto& each) { return each.kind == Kind::Difference; });
-    return isDifference ? Outcome::Held : Outcome::Refused;
+    return isDifference ? Outcome::Tolerated : Outcome::Refused;
 }
 
 } // namespace

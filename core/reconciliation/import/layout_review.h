@@ -14,8 +14,9 @@ struct LayoutReview {
     enum class Outcome : std::uint8_t {
         Explained, // no question is open
         Confirmed, // by this import
-        Tolerated, // the provider's files were imported before layouts were checked: the questions go to the inbox
-        Held, // only gross less net is in question, and approving the file confirms that it is the fee
+        // The questions go to the inbox. Either the provider's files were imported before layouts were checked, or
+        // every column is explained and only gross less net is not.
+        Tolerated,
         Refused,
     };
     Outcome outcome = Outcome::Explained;

@@ -424,8 +424,6 @@ Result<void> Import::review(db::Transaction& transaction)
     if (!layout)
         return layout.error();
     m_layout = *std::move(layout);
-    m_report.waitsForLayout = m_layout.outcome == LayoutReview::Outcome::Held;
-    m_report.held = m_report.held || m_report.waitsForLayout;
     m_report.confirmedLayout = m_layout.outcome == LayoutReview::Outcome::Confirmed;
     return {};
 }
@@ -492,9 +490,6 @@ Result<bool> Import::isKnown(db::Transaction& transaction, bool isSound)
     // A profile that is detected differently since an upgrade is not such a decision.
     const bool isSchema27 = rows->boolean(0, 7);
     if (rows->text(0, 5) == "held" && !rows->boolean(0, 6) && (!isSchema27 || (isSound && m_options.profile)))
-        return false;
-    // The same if it was held only for its layout, which is confirmed now.
-    if (rows->text(0, 5) == "held" && rows->boolean(0, 10) && m_report.confirmedLayout && !m_report.held)
         return false;
     m_report.fileId = rows->int64(0, 0);
     m_report.known = std::string(rows->text(0, 2)) + ", " + std::string(rows->text(0, 3));

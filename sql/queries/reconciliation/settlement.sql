@@ -233,7 +233,7 @@ select last_id, consequence_ids, payment_ids, refund_ids from tekil.find_named_l
 -- quarantined one counts for its own profile only. $5: the sums of the new reading.
 select f.file_id, f.state, f.name, tekil.utc_text(f.imported_at), f.why, f.consequences,
        f.profile = $3 and f.profile_version is not distinct from $4 as is_read_so, f.has_schema27_identity, f.sums = $5::jsonb as has_same_sums,
-       f.reason::text, f.channel = 'command' and exists (select from tekil.layout_question q where q.file_id = f.file_id)
+       f.reason::text
   from tekil.settlement_file f
  where f.provider_id = $1 and f.content_sha256 = $2::bytea
    and (f.state in ('importing', 'imported') or f.state = 'quarantined' and f.profile = $3)

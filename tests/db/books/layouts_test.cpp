@@ -84,22 +84,25 @@ private Q_SLOTS:
         QCOMPARE(fate(statement("Erledigt")), "quarantined");
     }
 
-    void anUnexplainedDifferenceWaitsForApproval()
+    void aDifferenceAloneIsAskedInTheInbox()
     {
         const ImportReport first = import(netOnly(), {.channel = Channel::Folder});
-        QVERIFY(first.held);
-        QCOMPARE(fate(netOnly()), "imported, held");
-        QCOMPARE(m_shop->act("apply_settlement", std::to_string(first.fileId)), "executed");
-        QCOMPARE(fate(netOnly(), {.channel = Channel::Folder}), "imported");
+        QCOMPARE(fate(netOnly()) + inbox(), "imported1");
+        QCOMPARE(m_shop->act("confirm_layout", std::to_string(first.fileId)), "executed");
+        QCOMPARE(fate(netOnly()) + inbox(), "imported0");
     }
 
-    void theCommandConfirmsTheDifferenceOfItsOwnFile()
+    void aDifferenceExplainsNoOtherColumn()
     {
-        const std::string content = netOnly();
-        QCOMPARE(fate(content), "imported, held");
-        QCOMPARE(fate(content, {.confirmsLayout = true}), "imported");
-        QCOMPARE(m_shop->sql("select string_agg(state, ' ' order by file_id) from tekil.settlement_file"),
-                 "withdrawn imported");
+        QCOMPARE(fate("İşlem Tarihi;İşlem Tipi;Sipariş No;Tutar;Bloke;Net Tutar\n02.04.2026;Satış;1;10,00;1,00;9,00\n"),
+                 "quarantined");
+    }
+
+    void approvingAHeldFileConfirmsItsLayout()
+    {
+        const ImportReport held = import(netOnly(), {.hold = true});
+        QCOMPARE(m_shop->act("apply_settlement", std::to_string(held.fileId)), "executed");
+        QCOMPARE(fate(netOnly()) + inbox(), "imported0");
     }
 
     void earlierImportsKeepRunningWithOneInboxItem()
@@ -111,9 +114,8 @@ private Q_SLOTS:
         QCOMPARE(inbox(), "1");
         QCOMPARE(m_shop->sql("select step || ' ' || problem from console.task_items() where kind = 'layout'"),
                  "confirm_layout file/" + std::to_string(first.fileId));
-        // Earlier releases refused a known word that contradicts its row, and this is another profile.
+        // Earlier releases refused a known word that contradicts its row.
         QCOMPARE(fate(statement("abgelehnt")), "quarantined");
-        QCOMPARE(fate(netOnly()), "imported, held");
 
         QCOMPARE(m_shop->act("confirm_layout", std::to_string(first.fileId)), "executed");
         QCOMPARE(inbox(), "0");
