@@ -47,7 +47,11 @@ begin
         union all
         select f.line_id, null, f.payout_id, null from fit f
         union all
-        select d.line_id, null, null, (tekil.deposit_providers(d.line_id))[1] from deposit d
+        select d.line_id, null, null,
+               (select v.id from unnest(tekil.deposit_providers(d.line_id)) v (id)
+                 order by not exists (select from awaited p where p.provider_id = v.id and p.currency = d.currency), 1
+                 limit 1)
+          from deposit d
          where exists (select from tekil.provider v where v.bank_text is not null))
     select distinct on (l.line_id) l.line_id, l.proposal_id, l.payout_id,
            coalesce(l.provider_id, (select p.provider_id from tekil.payout p where p.payout_id = l.payout_id)),

@@ -73,7 +73,8 @@ declare
              where exists (select from tekil.deposit d where d.line_id = any (f.deposits) and d.amount_minor < 0))
         when 1 then array(select f from tekil.fit_by_name(payout_ids) f)
         when 2 then array(select f from tekil.fit_by_day(payout_ids) f)
-        when 3 then array(select f from tekil.fit_by_sum(payout_ids) f)
+        when 3 then array(select f from tekil.fit_by_sum(payout_ids) f
+                          union all select f from tekil.fit_short_deposits(payout_ids) f)
         when 4 then array(select f from tekil.fit_debits(payout_ids) f)
         when 5 then array(select f from tekil.fit_by_net(payout_ids) f) end;
 begin

@@ -32,6 +32,36 @@ begin
 end
 $$;
 
+-- Deposits with a provider's bank text that are less than one of its payouts, but more than half, on the days of that
+-- payout. The bank may have kept a charge, so they are suggested.
+create or replace function tekil.fit_short_deposits(payout_ids uuid[]) returns setof tekil.payout_fit
+    language plpgsql stable
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set jit = off
+as $$
+begin
+    if not exists (select from tekil.provider v where v.bank_text is not null) then
+        return;
+    end if;
+    return query
+    with expected as materialized (
+        select p.*, console.due_day(console.banking_day(p.pays_on), 3) as due_on
+          from tekil.open_payout p join tekil.provider v using (provider_id)
+         where p.payout_id = any (payout_ids) and not p.is_rest and v.bank_text is not null),
+    marked as materialized (
+        select d.*, unnest(tekil.deposit_providers(d.line_id)) as provider_id from tekil.open_deposit d
+         where d.came_on between (select min(e.pays_on) from expected e) and (select max(e.due_on) from expected e))
+    select array[p.payout_id], array[d.line_id], 'R14', false
+      from marked d
+     cross join lateral (select e.payout_id from expected e
+                          where (e.provider_id, e.currency) = (d.provider_id, d.currency)
+                            and d.came_on between e.pays_on and e.due_on
+                            and d.amount_minor between e.amount_minor / 2 + 1 and e.amount_minor - 1
+                          order by e.amount_minor, e.pays_on desc limit 3) p;
+end
+$$;
+
 -- A text's words in capitals without accents, each between spaces.
 create or replace function tekil.plain_words(given text) returns text
     language sql immutable parallel safe
