@@ -11,7 +11,11 @@ declare
     payout constant tekil.payout := (select p from tekil.payout p where p.payout_id = held.payout_id);
     file constant tekil.settlement_file := (select f from tekil.settlement_file f where f.file_id = payout.file_id);
     standing constant tekil.payout_standing := (select s from tekil.payout_standing s where s.payout_id = held.payout_id);
-    posted constant tekil.settlement_leg[] := array(select p.leg from tekil.posted_leg p where p.payout_id = held.payout_id);
+    posted constant tekil.settlement_leg[] := array(select p.leg from tekil.posted_leg p
+                                                     where p.payout_id = held.payout_id and p.part <> 'written_off_payout');
+    -- Write-offs have changed the merchant's payout by this much, each on its own day.
+    written_off constant bigint := (select coalesce(sum(p.amount_minor), 0) from tekil.posted_leg p
+                                     where p.payout_id = held.payout_id and p.part = 'written_off_payout');
     -- An earlier release posted this much, without legs.
     earlier_minor constant bigint := held.posted_minor - (select coalesce(sum(p.amount_minor), 0) from unnest(posted) p where p.part = 'payout');
     is_withdrawal constant boolean := tekil.is_withdrawal(payout);
@@ -56,7 +60,8 @@ begin
                 union all
                 select 'rounding', 'exchange', held.rounding_minor, payout.pays_on
                 union all
-                select 'merchant_payout', 'collection', paid + held.rounding_minor - held.foreign_minor, payout.pays_on where held.merchant_id is not null
+                select 'merchant_payout', 'collection', paid + held.rounding_minor - held.foreign_minor - written_off, payout.pays_on
+                 where held.merchant_id is not null
                ) x (part, debit, amount_minor, day)
          cross join lateral (select x.*, case when x.part in ('payout', 'rounding') then 'clearing'
                                               when x.part = 'merchant_payout' or is_withdrawal then 'paid_out' else 'account_settlement' end as credit) w),

@@ -207,7 +207,8 @@ begin
                  select coalesce(sum(l.debited_minor + c.foreign_minor - c.rounding_minor - c.posted_minor), 0) as amount_minor
                    from tekil.payout p join tekil.clearing_payout c using (payout_id)
                   cross join lateral (select coalesce(sum(x.amount_minor), 0) as debited_minor from tekil.posted_leg x
-                                       where x.payout_id = p.payout_id and x.part = 'merchant_payout') l
+                                       where x.payout_id = p.payout_id
+                                         and x.part in ('merchant_payout', 'written_off_payout')) l
                   where p.provider_id = v.provider_id and p.currency = of_currency and c.merchant_id = merchant
                     and c.posted_minor <> p.amount_minor) t
              cross join lateral (

@@ -141,14 +141,16 @@ begin
 end
 $$;
 
--- Posts a case's write-off. What a merchant bears was debited as part of its payout, so that part is credited to it,
--- and its balance stays the same. The credit comes first, or the account would owe the amount in between.
+-- Posts a case's write-off. What a merchant bears was debited as part of its payout, so that part is credited to it
+-- on the same day, and its balance stays the same.
+-- The credit comes first, or the account would owe the amount in between.
 create or replace function tekil.post_write_off(c tekil.reconciliation_case, posted_by text) returns void
     language plpgsql
     set search_path = pg_catalog
 as $$
 declare
     merchant constant bigint := tekil.payout_merchant(c.subject);
+    day constant date := coalesce(tekil.case_day(c, null), tekil.business_day(clock_timestamp()));
     effects tekil.effect_row[];
     borne_minor bigint;
     payout_legs tekil.settlement_leg[];
@@ -163,7 +165,7 @@ begin
            -sum(e.amount_minor) filter (where e.facts ->> 'purpose' = 'collection')
       into effects, borne_minor from tekil.write_off_effect(c.case_id) e;
     payout_legs := array(
-        select tekil.leg('merchant_payout', 'collection', 'paid_out', -borne_minor, p.currency, p.pays_on, merchant,
+        select tekil.leg('written_off_payout', 'collection', 'paid_out', -borne_minor, p.currency, day, merchant,
                          payout_id => p.payout_id,
                          reference => coalesce(p.names[1], p.merchant_no, p.payout_id::text))
           from tekil.payout p where p.payout_id = c.subject and borne_minor <> 0);
@@ -172,7 +174,7 @@ begin
     perform tekil.post_dated(
         array[tekil.transaction_row(transaction_id => (effects[1]).operation_id, kind => 'write_off',
                                     posted_by => posted_by)],
-        effects, tekil.case_day(c, null), '{}', payment => null, is_urgent => false);
+        effects, day, '{}', payment => null, is_urgent => false);
     perform tekil.post_settlement(c.provider_id, payout_legs, posted_by) where borne_minor < 0;
 end
 $$;

@@ -18,15 +18,15 @@ as $$
 begin
     if c.kind in ('payout_short', 'payout_over') then
         return query
-        select d.line_id, d.came_on
-          from tekil.payout_arrival a join tekil.deposit_arrival x using (arrival_id)
-         cross join lateral (select * from tekil.deposit_all y where y.line_id = x.line_id offset 0) d
-         where a.payout_id = c.subject
-        union all -- a write-off is not reversed before it was made
-        select null, tekil.business_day(t.posted_at)
-          from tekil.reconciliation_case o
-          join tekil.ledger_transaction t on t.transaction_id = md5('write-off ' || o.case_id)::uuid
-         where o.subject = c.subject and o.operation_id is null and o.kind = 'payout_not_arrived';
+        select null::bigint, max(x.day)
+          from (select d.came_on from tekil.payout_arrival a join tekil.deposit_arrival n using (arrival_id)
+                 cross join lateral (select * from tekil.deposit_all y where y.line_id = n.line_id offset 0) d
+                 where a.payout_id = c.subject
+                union all -- a write-off is not reversed before it was made
+                select tekil.business_day(t.posted_at)
+                  from tekil.reconciliation_case o
+                  join tekil.ledger_transaction t on t.transaction_id = md5('write-off ' || o.case_id)::uuid
+                 where o.subject = c.subject and o.operation_id is null) x (day);
     elsif c.kind = 'suspense' then
         return query
         select null::bigint, tekil.business_day(t.posted_at) from tekil.suspense_entry s

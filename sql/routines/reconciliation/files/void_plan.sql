@@ -164,7 +164,7 @@ begin
                 union all
                 select s.transaction_id from tekil.settlement_posting s
                  where s.line_id = any (plan.lines) and s.part <> 'fee' or s.file_id = file.file_id or s.payout_id = any (plan.dropped)
-                    or s.payout_id = any (plan.reopened) and s.part = 'other_payout'
+                    or s.payout_id = any (plan.reopened) and s.part in ('other_payout', 'written_off_payout')
                 union all
                 select md5('write-off ' || c.case_id)::uuid from tekil.reconciliation_case c where c.subject = any (plan.reopened)) x (transaction_id)
           join tekil.ledger_transaction t using (transaction_id)

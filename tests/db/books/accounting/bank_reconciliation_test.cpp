@@ -49,7 +49,9 @@ private Q_SLOTS:
         QTest::newRow("only suggested") << 48'500LL << "TRANSFER" << "suggested 48500 0" << "suggested_deposit 48500";
         QTest::newRow("with the bank text") << 48'500LL << "Stripe Ltd" << "reconciled 48500 48500" << "";
         QTest::newRow("short, with the bank text")
-            << 47'500LL << "STRIPE" << "unmatched 47500 0" << "unmatched_deposit 47500";
+            << 47'500LL << "STRIPE" << "suggested 47500 0" << "suggested_deposit 47500";
+        QTest::newRow("over, with the bank text")
+            << 49'000LL << "STRIPE" << "unmatched 49000 0" << "unmatched_deposit 49000";
         QTest::newRow("rent, with the payout in transit") << -90'000LL << "RENT" << "unmatched -90000 0" << "";
         QTest::newRow("no statement") << 0LL << "" << "" << "missing_statement 48500";
     }
@@ -191,6 +193,36 @@ private Q_SLOTS:
         shop.books.apply();
         QCOMPARE(shop.balance() + " " + shop.books.system() + shop.open(),
                  "0.00 0.00 0.00 merchant_bank -47500, paid_out 47500");
+    }
+
+    void aWriteOffChangesNoDaysBalance()
+    {
+        Treasury tekil;
+        CardShop shop(tekil);
+        shop.beOwnShop();
+        shop.books.moveTo("2024-02-01Z");
+        shop.day = QDate(2024, 3, 4);
+        payOut(shop, "po_550011");
+        const auto movements = [&shop] {
+            shop.books.apply();
+            return shop.books.sql("select string_agg(day || ' ' || minor, ', ') from (select posted_at::date as day, "
+                                  "sum(amount_minor) as minor from tekil.ledger_entry join tekil.account a using "
+                                  "(account_id) where account_id = "
+                                  + shop.collection
+                                  + " or a.purpose = 'receivable' group by 1, account_id having "
+                                    "sum(amount_minor) <> 0) d")
+                   + shop.books.failedChecks();
+        };
+        shop.day = QDate(2024, 3, 5);
+        shop.statement(47'500, "po_550011");
+        QCOMPARE(shop.books.act("write_off", shop.books.caseOf("payout_short")), "executed");
+        QCOMPARE(movements(), "");
+        shop.day = QDate(2024, 3, 6);
+        const std::string rest = shop.statement(1'000, "po_550011");
+        QCOMPARE(shop.books.act("write_off", shop.books.caseOf("payout_over")), "executed");
+        QCOMPARE(movements(), "");
+        QCOMPARE(shop.books.act("void_settlement", rest), "executed");
+        QCOMPARE(movements(), "");
     }
 
     void thePayoutsOwnerBearsItsShortfall_data()
