@@ -63,6 +63,16 @@ void ReportForm::chooseAccount(const QString& number)
         m_account->choose(id > 0 ? QJsonObject{{u"accountId"_s, id}} : QJsonObject());
 }
 
+void ReportForm::chooseOwner(const QString& key)
+{
+    if (std::exchange(m_ownerKey, key) == key || key.isEmpty())
+        return;
+    m_session->ask(Lane::Inspector, {statement(sql::console::reports::owners)}, this, [this](const Answer& answer) {
+        if (!answer.error)
+            showOwners(answer.rows.front());
+    });
+}
+
 void ReportForm::submit(std::function<void(const Parameters&)> then)
 {
     m_session->cancel(m_lookup);

@@ -22,7 +22,7 @@ public:
     PeriodPicker* period() const { return m_period; }
     QString ownerKey() const { return m_ownerKey; } // see Owner::key
     void chooseAccount(const QString& number);
-    void chooseOwner(const QString& key) { m_ownerKey = key; } // from the next submit() on
+    void chooseOwner(const QString& key);
     QComboBox* ownerField() const { return m_owner; }
     AccountPicker* accountField() const { return m_account; }
     FormRow* periodRow() const { return m_periodRow; }

@@ -63,19 +63,16 @@ void ReportsPage::showFiltered(const QString& filter)
 PagePlace ReportsPage::place() const
 {
     return {QString::number(m_choice->currentIndex()) + u' ' + m_form->period()->choice(),
-            report() == Report::Period ? m_form->ownerKey() : QString::number(m_form->accountField()->number())};
+            m_form->ownerKey() + u'/' + QString::number(m_form->accountField()->number())};
 }
 
 void ReportsPage::goTo(const PagePlace& place)
 {
     if (place.filter.isEmpty() || place == this->place())
         return;
-    const int index = place.filter.section(u' ', 0, 0).toInt();
-    if (index == static_cast<int>(Report::Period))
-        m_form->chooseOwner(place.record);
-    else
-        m_form->chooseAccount(place.record);
-    m_choice->setCurrentIndex(index);
+    m_form->chooseOwner(place.record.section(u'/', 0, 0));
+    m_form->chooseAccount(place.record.section(u'/', 1));
+    m_choice->setCurrentIndex(place.filter.section(u' ', 0, 0).toInt());
     m_form->period()->restore(place.filter.section(u' ', 1));
     refreshNow();
 }
