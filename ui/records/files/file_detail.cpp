@@ -158,16 +158,14 @@ void FileDetail::showRecord()
         showPending(tr("Posting its fees: %1 of %2 lines.")
                         .arg(formatter().count(*file.postedLines), formatter().count(file.report.inserted)),
                     tr("Its payouts are posted after that."));
-    else if (!file.questions.isEmpty() && !file.requestId.isEmpty())
+    else if (!file.requestId.isEmpty() && (!file.questions.isEmpty() || (file.isHeld() && !file.isKeptAside())))
         showPending(tr("Pending approval."), {}, file.requestId);
     else if (!file.questions.isEmpty() && !file.isHeld() && !file.isKeptAside())
         showPending(tr("Its layout is not confirmed."), file.questions.front().text());
     else if (!file.isHeld() || file.isKeptAside())
         showPending({});
-    else if (file.requestId.isEmpty())
-        showPending(tr("Approval required."), tr("Request approval to apply this file."));
     else
-        showPending(tr("Pending approval."), {}, file.requestId);
+        showPending(tr("Approval required."), tr("Request approval to apply this file."));
     showRows();
     showActs();
 }
