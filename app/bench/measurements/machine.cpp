@@ -106,11 +106,12 @@ std::chrono::nanoseconds cpuOfThreads(std::int64_t pid, const std::string& name)
     return total;
 }
 
-std::chrono::milliseconds cpuOfEndedChildren(pid_t pid)
+std::chrono::milliseconds cpuOfEndedChildren()
 {
-    const std::vector<std::string> stat = statOf(pid);
-    const std::int64_t ticks = ticksOf(stat, kChildrenSystem - kUser + 1) - ticksOf(stat, 2);
-    return std::chrono::milliseconds(ticks * 1000 / sysconf(_SC_CLK_TCK));
+    rusage usage{};
+    getrusage(RUSAGE_CHILDREN, &usage);
+    return std::chrono::seconds(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec)
+           + std::chrono::milliseconds((usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) / 1000);
 }
 
 pid_t parentOf(pid_t pid)

@@ -14,7 +14,7 @@ namespace tekil::bench {
 
 // User and system time of a process so far; of PostgreSQL, with `family`, also of its children, gone ones included.
 std::chrono::milliseconds cpuOf(pid_t pid, bool family = false);
-std::chrono::milliseconds cpuOfEndedChildren(pid_t pid);
+std::chrono::milliseconds cpuOfEndedChildren(); // of this process
 // The CPU time of a process's threads with this name.
 std::chrono::nanoseconds cpuOfThreads(std::int64_t pid, const std::string& name);
 pid_t parentOf(pid_t pid);

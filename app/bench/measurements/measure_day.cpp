@@ -12,8 +12,6 @@
 #include "core/http/server.h"
 #include "sql_bench.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <atomic>
 #include <condition_variable>
@@ -410,6 +408,7 @@ Result<void> Day::closingStep(const std::string& name, const std::string& label,
     }
     const Progress progress(label, m_shop);
     const auto began = Clock::now();
+    const milliseconds commandsBefore = cpuOfEndedChildren();
     const auto before = backgroundCpu();
     LoadResult load;
     const auto done = before ? beside(m_shop.steadySales(m_rate), load, work) : before.error();
@@ -417,7 +416,8 @@ Result<void> Day::closingStep(const std::string& name, const std::string& label,
     if (!after)
         return after.error();
     const milliseconds usual = m_usualCpu * ((Clock::now() - began) / 1ms) / m_usualTime.count();
-    const milliseconds cpu = std::max(*after - *before - usual, 0ms);
+    // The usual load is an estimate, and may exceed a short step's. The commands' time is exact, so it is not reduced.
+    const milliseconds cpu = std::max(*after - *before - usual, 0ms) + cpuOfEndedChildren() - commandsBefore;
     m_closingCpu += cpu;
     m_closing.add(load);
     m_report.figure(name + "Seconds", label, fixed((Clock::now() - began) / 1ms, 3), "s");
@@ -429,18 +429,17 @@ Result<void> Day::closingStep(const std::string& name, const std::string& label,
 milliseconds Day::allCpu() const
 {
     const CpuUse use = m_site.cpu();
-    return use.engine + use.postgres + cpuOfEndedChildren(getpid());
+    return use.engine + use.postgres + cpuOfEndedChildren();
 }
 
-// Without the threads and sessions that serve only requests.
+// Without commands, and without the threads and sessions that serve only requests.
 Result<milliseconds> Day::backgroundCpu()
 {
     const auto backends = m_site.owner().run(sql::bench::day::requestBackends, {}, db::Mode::Reads);
     if (!backends)
         return backends.error();
     const pid_t engine = m_site.enginePid();
-    auto cpu = m_site.cpu().postgres + cpuOfEndedChildren(getpid()) + cpuOfThreads(engine, "reconcile")
-               + cpuOfThreads(engine, "actions");
+    auto cpu = m_site.cpu().postgres + cpuOfThreads(engine, "reconcile") + cpuOfThreads(engine, "actions");
     for (int row = 0; row < backends->count(); ++row)
         cpu -= cpuOf(static_cast<pid_t>(backends->int64(row, 0)));
     return std::chrono::duration_cast<milliseconds>(cpu);
