@@ -113,7 +113,8 @@ int CsvColumns::findWithCurrency(const std::string& name)
     return -1;
 }
 
-// Of several amount columns with this folded name, the one that the profile spells exactly comes first.
+// Of several amount columns with this folded name, the one that the profile spells exactly comes first. A percent sign
+// that the profile does not have makes a column a rate, which even a confirmed layout must not read as an amount.
 int CsvColumns::findNamed(const Profile& profile, const std::string& name, bool isMoney)
 {
     const int first = indexOf(name);
@@ -122,6 +123,8 @@ int CsvColumns::findNamed(const Profile& profile, const std::string& name, bool 
     for (auto i = static_cast<std::size_t>(first); i < m_header.size(); ++i)
         if (m_header[i] == name && profile.exactNames.contains(exactName(m_names[i])))
             return static_cast<int>(i);
+    if (!profile.asReleased && nameAt(first).find('%') != std::string::npos)
+        return -1;
     m_respelled.push_back(first);
     return first;
 }

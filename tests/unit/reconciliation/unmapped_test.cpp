@@ -163,8 +163,10 @@ void UnmappedTest::aProofCoversOnlyItsRows()
 
 void UnmappedTest::aNameCountsWithItsPunctuation()
 {
-    for (const char* name : {"Komisyon (%)", "% Komisyon", "Komisyon*"})
-        QCOMPARE(questionsOf(withColumn(kBarePos, {"2,49", "2,49"}, name)), "column_respelled");
+    QCOMPARE(questionsOf(withColumn(kBarePos, {"2,49", "2,49"}, "Komisyon*")), "column_respelled");
+    // A rate is not read at all, so confirming the layout cannot make it a fee.
+    for (const char* name : {"Komisyon (%)", "% Komisyon", "Komisyon %"})
+        QCOMPARE(questionsOf(withColumn(kBarePos, {"2,49", "2,49"}, name)), "column_has_numbers");
     for (const char* name : {"KOMİSYON", "Komisyon_Tutarı", "Komisyon (TL)"})
         QCOMPARE(questionsOf(withColumn(kBarePos, {"2,49", "2,49"}, name)), "");
     QVERIFY(summaryOfBytes(kPos + ";Komisyon (%);Komisyon;Net Tutar\n05.03.2026;Satış;71;200,00;2,00;4,00;196,00\n")
