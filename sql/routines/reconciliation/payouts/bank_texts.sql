@@ -69,10 +69,13 @@ create or replace function tekil.plain_words(given text) returns text
         ' ' || upper(translate(given, 'çğıöşüäéÇĞİÖŞÜÄÉ', 'cgiosuaeCGIOSUAE') collate "C") || ' ',
         '[^A-Z0-9]+', ' ', 'g');
 
--- The providers whose bank text a deposit has, on any of the statements that list it.
+-- The providers whose bank text a deposit has, on any of the statements that list it. It runs for each open
+-- deposit of a day, so it must not inherit its callers' custom plans.
 create or replace function tekil.deposit_providers(line bigint) returns bigint[]
     language plpgsql stable
     set search_path = pg_catalog
+    set plan_cache_mode = force_generic_plan
+    set enable_seqscan = off
 as $$
 begin
     return array(
