@@ -21,8 +21,8 @@ create or replace function tekil.bank_reconciliation(first_day date, last_day da
 as $$
 #variable_conflict use_column
 declare
-    since constant timestamptz := tekil.ledger_day_end(first_day - 1);
-    until constant timestamptz := tekil.ledger_day_end(last_day);
+    since constant timestamptz := tekil.day_begins(first_day);
+    until constant timestamptz := tekil.day_begins(last_day + 1);
 begin
     return query
     with line as materialized (select * from tekil.statement_lines(first_day, last_day)),

@@ -109,24 +109,6 @@ begin
 end
 $$;
 
--- The first instant of any ledger day. A closed day keeps its own, and the days before the first have that day's zone.
-create or replace function tekil.day_begins(of_day date) returns timestamptz
-    language plpgsql stable strict
-    set search_path = pg_catalog
-as $$
-begin
-    return coalesce(
-        (select case d.day when of_day then d.starts_at
-                           else least(d.starts_at, tekil.day_start(of_day, d.time_zone)) end
-           from tekil.closed_day d where d.day >= of_day order by d.day limit 1),
-        (select case when l.day = of_day - 1 then l.ends_at
-                     else greatest(l.ends_at, tekil.day_start(of_day, c.time_zone)) end
-           from tekil.ledger_calendar c
-           left join (select x.day, x.ends_at from tekil.closed_day x order by x.day desc limit 1) l on true
-          where c.only_row));
-end
-$$;
-
 -- The ledger day that contains an instant. After a change of zone, that may not be its date in the current zone.
 create or replace function tekil.day_containing(instant timestamptz) returns date
     language plpgsql stable strict

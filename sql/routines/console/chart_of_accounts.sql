@@ -1,4 +1,4 @@
--- Accounts by their code: the choices of the account picker, and the accounts behind a row of the trial balance.
+-- Accounts by their code: the choices of the account picker, the trial balance, and the accounts behind its rows.
 
 -- The currency of most payments. Before the first payment it is that of most of the newest accounts.
 create function console.main_currency() returns text
@@ -49,6 +49,59 @@ as $$
 $$;
 grant execute on function console.journal_accounts to tekil_support, tekil_auditor, tekil_admin;
 
+-- The trial balance of these days, closed or not, in the form of console.day_balance. Closed days come from their
+-- stored balances. Open days are summed from the entries since the last close, or from all entries if there is none.
+-- The first close has the days before it in its opening balances, so their entries are moved from there.
+create function console.trial_balance(first_day date, last_day date)
+    returns table (account_code text, account_name text, currency text, exponent int, opening_minor numeric,
+                   debit_minor numeric, credit_minor numeric, closing_minor numeric)
+    language plpgsql stable security definer rows 50
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set jit = off
+as $$
+declare
+    base constant tekil.closed_day := (select d from tekil.closed_day d where d.day <= last_day
+                                        order by d.day desc limit 1);
+    first_closed constant tekil.closed_day := (select d from tekil.closed_day d where d.day <= last_day
+                                                order by d.day limit 1);
+    since constant timestamptz := tekil.day_begins(least(first_day, current_date + 3));
+    until constant timestamptz := tekil.day_begins(least(last_day, current_date + 2) + 1);
+begin
+    return query
+    with entry (account_id, opening, moved) as (
+        select n.account_id, case when n.posted_at < since then n.amount_minor else 0 end,
+               case when n.posted_at < since then 0 else n.amount_minor end
+          from tekil.ledger_entry n where n.posted_at >= coalesce(base.ends_at, '-infinity') and n.posted_at < until
+        union all
+        select n.account_id, -n.amount_minor, n.amount_minor from tekil.ledger_entry n
+         where first_day < first_closed.day and n.posted_at >= since and n.posted_at < first_closed.starts_at),
+    part (code, name, currency, opening, debit, credit) as (
+        select b.account_code, b.account_name, b.currency,
+               case when b.day < first_day then b.closing_minor
+                    when b.day = greatest(first_day, first_closed.day) then b.opening_minor else 0 end,
+               case when b.day < first_day then 0 else b.debit_minor end,
+               case when b.day < first_day then 0 else b.credit_minor end
+          from tekil.day_balance b where b.day between least(first_day, base.day) and base.day
+        union all
+        select concat_ws('-', coalesce(k.code, '9999'), a.provider_id), null, a.currency, e.opening, e.debit, e.credit
+          from (select n.account_id, sum(n.opening) as opening, -sum(least(n.moved, 0)) as debit,
+                       sum(greatest(n.moved, 0)) as credit
+                  from entry n group by n.account_id) e
+          join tekil.account a on a.account_id = e.account_id
+          left join tekil.account_class k on (k.kind, k.purpose) = (a.kind, a.purpose))
+    select x.code, coalesce(max(x.name), concat_ws(' ', coalesce(c.name, 'Other'), v.name)), x.currency::text,
+           u.exponent::int, sum(x.opening), sum(x.debit), sum(x.credit), sum(x.opening + x.credit - x.debit)
+      from part x
+      join tekil.currency u on u.code = x.currency
+      left join tekil.account_class c on c.code = split_part(x.code, '-', 1)
+      left join tekil.provider v on v.provider_id::text = split_part(x.code, '-', 2)
+     group by x.code, x.currency, u.exponent, c.name, v.name
+    having sum(x.opening) <> 0 or sum(x.debit + x.credit) <> 0;
+end
+$$;
+grant execute on function console.trial_balance(date, date) to tekil_support, tekil_auditor, tekil_admin;
+
 -- The first accounts of one code and currency that have a balance or entries in these days, in the form of
 -- console.trial_balance. Each starts from its latest stored total.
 create function console.trial_balance_accounts(first_day date, last_day date, of_code text, of_currency text, most int)
@@ -61,8 +114,8 @@ create function console.trial_balance_accounts(first_day date, last_day date, of
     set jit = off
 as $$
 declare
-    since constant timestamptz := tekil.ledger_day_end(first_day - 1);
-    until constant timestamptz := tekil.ledger_day_end(last_day);
+    since constant timestamptz := tekil.day_begins(first_day);
+    until constant timestamptz := tekil.day_begins(last_day + 1);
     class constant tekil.account_class := (select k from tekil.account_class k
                                             where k.code = split_part(of_code, '-', 1));
 begin

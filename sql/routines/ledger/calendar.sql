@@ -16,17 +16,22 @@ as $$
     select least(day::timestamp at time zone zone, (day - interval '1 hour') at time zone zone + interval '1 hour')
 $$;
 
--- The end of a ledger day. A closed day keeps its own, whatever the time zone is now.
-create or replace function tekil.ledger_day_end(of_day date) returns timestamptz
-    language sql stable strict
+-- The first instant of any ledger day. A closed day keeps its own, and the days before the first have that day's zone.
+create or replace function tekil.day_begins(of_day date) returns timestamptz
+    language plpgsql stable strict
     set search_path = pg_catalog
 as $$
-    select coalesce((select d.ends_at from tekil.closed_day d where d.day = of_day),
-                    (select d.starts_at from tekil.closed_day d where d.day = of_day + 1),
-                    greatest(tekil.day_start(of_day + 1, c.time_zone),
-                             (select d.ends_at from tekil.closed_day d where d.day < of_day
-                               order by d.day desc limit 1)))
-      from tekil.ledger_calendar c where c.only_row
+begin
+    return coalesce(
+        (select case d.day when of_day then d.starts_at
+                           else least(d.starts_at, tekil.day_start(of_day, d.time_zone)) end
+           from tekil.closed_day d where d.day >= of_day order by d.day limit 1),
+        (select case when l.day = of_day - 1 then l.ends_at
+                     else greatest(l.ends_at, tekil.day_start(of_day, c.time_zone)) end
+           from tekil.ledger_calendar c
+           left join (select x.day, x.ends_at from tekil.closed_day x order by x.day desc limit 1) l on true
+          where c.only_row));
+end
 $$;
 
 -- The instant that puts a posting on this day: in the day's last minute, after its payments, or now if the day is null

@@ -195,6 +195,35 @@ private Q_SLOTS:
         QVERIFY(books.trialBalance("2024-03-02", "2024-03-04").find(" 0 5700 2000 -3700") != std::string::npos);
     }
 
+    // Every period of a week: before, across and after the first closed day, and in the open days.
+    void aTrialBalanceAgreesWithTheEntriesWhateverIsClosed()
+    {
+        ClosingBooks books;
+        for (int day = 2; day <= 6; ++day) {
+            books.pay("p" + std::to_string(day), 1 << day);
+            books.moveTo("2024-03-0" + std::to_string(day) + " 23:30+03");
+        }
+        const std::string differing = R"(
+            with period as (
+                select date '2024-02-29' + a as first_day, date '2024-02-29' + b as last_day
+                  from generate_series(0, 7) a, generate_series(a, 7) b),
+            entry as (
+                select k.code, (e.posted_at at time zone 'Europe/Istanbul')::date as day, e.amount_minor
+                  from tekil.ledger_entry e join tekil.account a using (account_id)
+                  join tekil.account_class k using (kind, purpose))
+            select string_agg(p.first_day || ' to ' || p.last_day, ', ') from period p
+             where array(select (b.account_code, b.debit_minor, b.credit_minor, b.closing_minor)
+                           from console.trial_balance(p.first_day, p.last_day) b order by 1)
+                <> array(select (e.code, -sum(least(e.amount_minor, 0) * (e.day >= p.first_day)::int),
+                                 sum(greatest(e.amount_minor, 0) * (e.day >= p.first_day)::int), sum(e.amount_minor))
+                           from entry e where e.day <= p.last_day group by e.code order by 1))";
+        QCOMPARE(books.sql(differing), ""s);
+        for (const char* day : {"2024-03-03", "2024-03-05"}) {
+            QCOMPARE(books.close(day), "executed"s);
+            QCOMPARE(books.sql(differing), ""s);
+        }
+    }
+
     void aLatePayoutIsOnTheChecklist()
     {
         ClosingBooks books;
