@@ -3,9 +3,8 @@
 -- What is still open of everything that began before the end of `last_day`, with the newest note that carries it. Missing and
 -- quarantined files count only for their own day, because nothing may ever replace them. `object_id` names the payment, withdrawal, case,
 -- file or provider that the item is about; `detail` is a case's kind, a file's name, the day of a missing file or statement or of a deposit,
--- an invoice or a payout's
--- reference. Clearing and cases have their amounts at the end of the day. A late payout is listed until a case covers it.
--- Money in transit is no exception: reported money makes a clearing item only seven business days after it became available.
+-- an invoice or a payout's reference. Clearing and cases have their amounts at the end of the day. A late payout is listed until a case
+-- covers it. Money in transit is no exception: reported money makes a clearing item only seven business days after it became available.
 create or replace function tekil.day_checklist(last_day date) returns setof tekil.closed_day_item
     language plpgsql stable rows 100
     set search_path = pg_catalog
@@ -81,7 +80,7 @@ begin
         select 'deposit/' || u.line_id, case when u.proposal_id is null then 'unmatched_deposit' else 'suggested_deposit' end,
                coalesce(u.proposal_id::text, 'payout/' || u.payout_id, (select 'file/' || d.file_id from tekil.deposit d where d.line_id = u.line_id)),
                u.provider_id, to_char(u.came_on, 'YYYY-MM-DD'), u.amount_minor, u.currency, tekil.day_start(u.came_on, zone)
-          from tekil.unposted_deposits(first_day, last_day) u
+          from tekil.unposted_deposits(first_day, last_day) u where first_day is not null -- a closed day has no new items
         union all
         select concat_ws('/', 'missing_statement', u.provider_id, u.currency, to_char(u.due_on, 'YYYY-MM-DD')), 'missing_statement',
                u.provider_id::text, u.provider_id, to_char(u.due_on, 'YYYY-MM-DD'), u.amount_minor, u.currency, tekil.day_start(u.due_on, zone)
