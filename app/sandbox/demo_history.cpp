@@ -244,6 +244,7 @@ void Story::importPayouts(int newest, int oldest)
     const std::string suffix = day(cutOff(newest)) + ".csv";
     m_writer.import({kModernBank, "payouts-" + suffix, payouts, kPayoutProfile, reconciliation::Channel::Command});
     m_writer.import({kModernBank, "statement-" + suffix, deposits, "statement-csv", reconciliation::Channel::Command});
+    m_writer.postPayouts();
 }
 
 void Story::addPayouts()
@@ -532,6 +533,8 @@ void planPayments(HistoryWriter& writer, Story& story, const HistoryOptions& opt
     writer.run(history::plan, planParams(story, world));
     writer.run(history::allowRefunds);
     story.topUpExampleAccount();
+    // Files post on past days. Without the accounts' money in the past, those days would end with debts.
+    writer.run(history::backdateSteps);
     writer.beginStep(story.us(kBeginning));
 }
 

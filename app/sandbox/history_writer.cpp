@@ -213,6 +213,16 @@ std::string HistoryWriter::import(const HistoryFile& file)
     return std::to_string(report->fileId);
 }
 
+void HistoryWriter::postPayouts()
+{
+    constexpr int kMostSteps = 200, kMostLines = 1'000;
+    for (int step = 0; step < kMostSteps; ++step) {
+        const auto isDue = run(sql::settlement::clear, db::Params().add(m_engine).add(kMostLines));
+        if (!isDue || !isDue->boolean(0, 0))
+            return;
+    }
+}
+
 void HistoryWriter::saveProfile(const std::string& name, const std::string& toml)
 {
     if (act("operations1", sql::demo::operators::saveProfile, db::Params().add(name).add(toml)))

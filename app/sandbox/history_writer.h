@@ -48,6 +48,7 @@ public:
 
     std::string settlementCsv(const std::string& provider, std::int64_t fromUs, std::int64_t untilUs);
     std::string import(const HistoryFile& file); // also applies its effects; returns its id
+    void postPayouts(); // an import posts only the first
     void saveProfile(const std::string& name, const std::string& toml);
 
     std::string request(const HistoryRequest& request); // returns its id

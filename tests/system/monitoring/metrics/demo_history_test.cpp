@@ -180,6 +180,13 @@ private Q_SLOTS:
                         "> 4000 from tekil.insight_progress");
         row("closed days", "count(*) = 2 and max(created_at) < now() - interval '1 hour' from tekil.action_request "
                            "where kind = 'close_day' and state = 'executed'");
+        row("no debt but the lost dispute's", "count(*) = 1 from tekil.debt_change");
+        row("deposits on their own days",
+            "count(*) > 20 and bool_and(tekil.business_day(t.posted_at) = s.source_date)"
+            " from tekil.settlement_posting s join tekil.ledger_transaction t using (transaction_id)"
+            " where s.debit = 'bank'");
+        row("closed days with only what they carried",
+            "count(*) = 0 from tekil.closed_day d, tekil.day_checklist(d.day)");
         row("guards in force", "count(*) = 0 from pg_trigger where tgenabled <> 'O'");
     }
     void everyListHasAPast()
