@@ -64,7 +64,8 @@ as $$
 $$;
 
 -- How much of a payout the provider had sent from its clearing account by the end of a day, according to the files
--- from before `known_until`. A payout that has failed by then is back at the provider.
+-- from before `known_until`. A payout that has failed by then is back at the provider. Null: it has only payments from
+-- accounts, so it is never in transit, although its write-off credits clearing.
 create or replace function tekil.payout_sent(payout uuid, of_day date, known_until timestamptz) returns bigint
     language plpgsql stable
     set search_path = pg_catalog
@@ -83,7 +84,7 @@ begin
                                                  from tekil.payout_change h
                                                  join tekil.settlement_file o using (file_id)
                                                 where h.payout_id = payout and o.imported_at >= known_until)
-                    else coalesce(c.claimed_minor, 0) end
+                    else nullif(c.claimed_minor, 0) end
           from tekil.payout p
           join tekil.provider v on v.provider_id = p.provider_id
           join tekil.settlement_file f on f.file_id = p.file_id

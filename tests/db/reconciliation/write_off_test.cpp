@@ -76,6 +76,10 @@ void WriteOffTest::whatIsMissingOfAPayoutIsAFeeAsItWasShown()
     QCOMPARE(desk.sql("select string_agg(kind || ' ' || at_risk_minor, ', ') from tekil.reconciliation_case where "
                       "state = 'open'"),
              std::string("suspense 2"));
+    // A payout of payments from accounts does not pass the clearing account, so its write-off leaves nothing in
+    // transit.
+    import(desk, bankFile({SettlementBooks::lineOf(desk.paid, "CAP-1")}));
+    QCOMPARE(desk.sql("select count(*) from tekil.payouts_in_transit(current_date + 1)"), std::string("0"));
     QCOMPARE(desk.request("ops1", about("write_off", ask.object)).code, std::string("object_state"));
     QCOMPARE(desk.complaints(), std::string());
 }
