@@ -59,6 +59,7 @@ AccountPicker::AccountPicker(Session* session, Scope scope)
     m_completer->setModel(m_list);
     m_completer->setCompletionMode(QCompleter::PopupCompletion); // its prefix stays empty, so no row is preselected
     m_completer->setMaxVisibleItems(12);
+    m_completer->setWrapAround(false); // Down must not deselect the only row
     m_completer->setWidget(this);
     m_pause->setSingleShot(true);
     m_pause->setInterval(200);

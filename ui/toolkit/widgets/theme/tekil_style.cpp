@@ -424,7 +424,8 @@ QSize TekilStyle::sizeFromContents(ContentsType type, const QStyleOption* option
     }
     if (type == CT_ComboBox)
         return {size.width() + px(48), px(28)};
-    if (type == CT_ItemViewItem && widget && widget->inherits("QComboBoxListView"))
+    if (type == CT_ItemViewItem && widget
+        && (widget->inherits("QComboBoxListView") || widget->windowType() == Qt::Popup))
         return {QProxyStyle::sizeFromContents(type, option, size, widget).width(), px(28)};
     if (type == CT_LineEdit)
         return {size.width() + px(16), px(28)};
