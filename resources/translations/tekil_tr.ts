@@ -21201,6 +21201,10 @@
         <source>Reference</source>
         <translation>Referans</translation>
     </message>
+    <message>
+        <source>Balance of all providers: %1</source>
+        <translation>Tüm sağlayıcıların bakiyesi: %1</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::Comparison</name>
@@ -22587,6 +22591,10 @@
     <message>
         <source>Select a figure to see its entries.</source>
         <translation>Hareketlerini görmek için bir kalem seçin.</translation>
+    </message>
+    <message>
+        <source>Payments from accounts are only in the merchants&apos; reports.</source>
+        <translation>Hesaptan yapılan ödemeler yalnızca işyeri raporlarında yer alır.</translation>
     </message>
 </context>
 <context>

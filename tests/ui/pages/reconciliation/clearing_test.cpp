@@ -29,6 +29,7 @@ private Q_SLOTS:
         page->window->showPage(u"clearing"_s);
         ClearingPanel* panel = page->clearing();
         QTRY_COMPARE_WITH_TIMEOUT(panel->model()->rowCount(), 2, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(panel->header().subtitle->text(), u"Balance of all providers: −25.00 TRY"_s, kWait);
         panel->table()->select(panel->model()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(textsUnder(panel->detail()).contains(u"Clearing account of bank"_s), kWait);
         QVERIFY(textsUnder(panel->detail()).contains(u"25.00 TRY"_s));

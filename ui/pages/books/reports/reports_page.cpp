@@ -91,6 +91,9 @@ void ReportsPage::trigger(const QString& action)
         if (action == u"pdf"_s)
             return exportPdf(this, *m_session, table);
         m_shown = parameters;
+        if (parameters.owner.isProvider())
+            m_entries->clear(tr("Select a figure to see its entries.") + u'\n'
+                             + tr("Payments from accounts are only in the merchants' reports."));
         if (report() == Report::TrialBalance)
             m_balances->showDays(parameters.firstDay.toString(Qt::ISODate), parameters.lastDay.toString(Qt::ISODate));
         else

@@ -2,6 +2,9 @@
 
 #include "sql_console.h"
 #include "ui/pages/books/reconciliation/clearing/clearing_words.h"
+#include "ui/toolkit/widgets/tables/amount_sums.h"
+
+#include <utility>
 
 namespace tekil::ui::reconciliation {
 
@@ -27,6 +30,18 @@ ListDeclaration clearingList()
                        {kDifferenceItems, ClearingPanel::tr("Differences")}}};
 }
 
+QString balanceText(const Rows& rows)
+{
+    AmountSums sums;
+    for (const Row& row : rows) {
+        if (row.isNull("amount_minor"))
+            sums.leaveOut(row.text("currency"));
+        else
+            sums.add({row.int64("amount_minor"), static_cast<int>(row.int64("exponent")), row.text("currency")});
+    }
+    return rows.isEmpty() ? QString() : ClearingPanel::tr("Balance of all providers: %1").arg(sums.text());
+}
+
 } // namespace
 
 ClearingPanel::ClearingPanel(Session* session)
@@ -37,6 +52,19 @@ ClearingPanel::ClearingPanel(Session* session)
                          .order = Qt::AscendingOrder})
 {
     start();
+}
+
+void ClearingPanel::refreshRows()
+{
+    ListPage::refreshRows();
+    if (std::exchange(m_isReadingBalance, true))
+        return;
+    const auto received = [this](const Answer& answer) {
+        m_isReadingBalance = false;
+        m_balance = answer.error ? QString() : balanceText(answer.rows.front());
+        updateSoon();
+    };
+    session()->ask(Lane::Read, {statement(sql::console::reconciliation::clearingBalance)}, this, received);
 }
 
 EmptyText ClearingPanel::emptyText() const

@@ -20,6 +20,11 @@ public:
 
 private:
     EmptyText emptyText() const override;
+    QString subtitle() const override { return m_balance; }
+    void refreshRows() override;
+
+    QString m_balance;
+    bool m_isReadingBalance = false;
 };
 
 } // namespace tekil::ui::reconciliation
