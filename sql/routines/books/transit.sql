@@ -29,15 +29,34 @@ begin
          cross join lateral (select * from tekil.payout x where x.payout_id = n.payout_id offset 0) p
           left join lateral (select * from tekil.clearing_payout x where x.payout_id = p.payout_id offset 0) c on true
          cross join lateral (select least(p.pays_on, tekil.day_of_line(p.line_id)) as sent_on offset 0) s
-         cross join lateral (select tekil.payout_posted_before(p.payout_id, until, known_until) as minor offset 0) d
-         cross join lateral (
-             select case when s.sent_on <= of_day or d.minor <> 0
-                         then tekil.payout_sent(p.payout_id, of_day, known_until) else 0 end
-                    - d.minor as amount_minor offset 0) m
+         cross join lateral tekil.amount_in_transit(p.payout_id, s.sent_on, of_day, until, known_until) m (amount_minor)
          where m.amount_minor <> 0
     loop
         return next result;
     end loop;
+end
+$$;
+
+-- What is in transit of one payout at `until`, the end of a day: what was sent, less its deposits and write-offs.
+-- A write-off counts only as far as money was still in transit. It can be more, because payments from accounts never
+-- pass the clearing account.
+create or replace function tekil.amount_in_transit(payout uuid, sent_on date, of_day date, until timestamptz,
+    known_until timestamptz) returns bigint
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    posted constant record := tekil.payout_posted_before(payout, until, known_until);
+    remaining bigint;
+begin
+    if sent_on > of_day and posted.deposited_minor = 0 and posted.written_off_minor = 0 then
+        return 0;
+    end if;
+    remaining := tekil.payout_sent(payout, of_day, known_until) - posted.deposited_minor;
+    if remaining > 0 then
+        return greatest(remaining - greatest(posted.written_off_minor, 0), 0);
+    end if;
+    return least(remaining - least(posted.written_off_minor, 0), 0); -- a surplus is written off with the other sign
 end
 $$;
 
@@ -64,8 +83,7 @@ as $$
 $$;
 
 -- How much of a payout the provider had sent from its clearing account by the end of a day, according to the files
--- from before `known_until`. A payout that has failed by then is back at the provider. Null: it has only payments from
--- accounts, so it is never in transit, although its write-off credits clearing.
+-- from before `known_until`. A payout that has failed by then is back at the provider.
 create or replace function tekil.payout_sent(payout uuid, of_day date, known_until timestamptz) returns bigint
     language plpgsql stable
     set search_path = pg_catalog
@@ -84,7 +102,7 @@ begin
                                                  from tekil.payout_change h
                                                  join tekil.settlement_file o using (file_id)
                                                 where h.payout_id = payout and o.imported_at >= known_until)
-                    else nullif(c.claimed_minor, 0) end
+                    else coalesce(c.claimed_minor, 0) end
           from tekil.payout p
           join tekil.provider v on v.provider_id = p.provider_id
           join tekil.settlement_file f on f.file_id = p.file_id
@@ -95,24 +113,25 @@ $$;
 
 -- What the deposits and write-offs of a payout have credited to clearing before an instant. Deposits are found by
 -- their ids, because those of earlier releases have no row in tekil.settlement_posting.
-create or replace function tekil.payout_posted_before(payout uuid, until timestamptz, known_until timestamptz)
-    returns bigint
+create or replace function tekil.payout_posted_before(payout uuid, until timestamptz, known_until timestamptz,
+    out deposited_minor bigint, out written_off_minor bigint)
     language plpgsql stable
     set search_path = pg_catalog
 as $$
 begin
-    return (
-        select coalesce(sum(e.amount_minor), 0)::bigint
-          from (select tekil.clearing_id('payout', payout || ' ' || n)
-                  from tekil.clearing_payout c, generate_series(1, c.postings) n where c.payout_id = payout
-                union all
-                select md5('write-off ' || k.case_id)::uuid from tekil.reconciliation_case k
-                 where k.subject = payout and k.operation_id is null) t (transaction_id)
-         cross join lateral (select * from tekil.ledger_entry x where x.transaction_id = t.transaction_id offset 0) e
-         where e.posted_at < until
-           and (select a.purpose from tekil.account a where a.account_id = e.account_id) = 'clearing'
-           and (select r.ended_at < known_until
-                  from tekil.voided_posting v join tekil.action_request r using (request_id)
-                 where v.transaction_id = t.transaction_id) is not true);
+    select coalesce(sum(e.amount_minor) filter (where not t.is_write_off), 0),
+           coalesce(sum(e.amount_minor) filter (where t.is_write_off), 0)
+      into deposited_minor, written_off_minor
+      from (select tekil.clearing_id('payout', payout || ' ' || n), false
+              from tekil.clearing_payout c, generate_series(1, c.postings) n where c.payout_id = payout
+            union all
+            select md5('write-off ' || k.case_id)::uuid, true from tekil.reconciliation_case k
+             where k.subject = payout and k.operation_id is null) t (transaction_id, is_write_off)
+     cross join lateral (select * from tekil.ledger_entry x where x.transaction_id = t.transaction_id offset 0) e
+     where e.posted_at < until
+       and (select a.purpose from tekil.account a where a.account_id = e.account_id) = 'clearing'
+       and (select r.ended_at < known_until
+              from tekil.voided_posting v join tekil.action_request r using (request_id)
+             where v.transaction_id = t.transaction_id) is not true;
 end
 $$;

@@ -16,6 +16,7 @@ private Q_SLOTS:
     void whatIsMissingOfAPayoutIsAFeeAsItWasShown();
     void whatComesAfterItWasWrittenOffIsTooMuch();
     void whatComesOfAShortPayoutAfterItsWriteOffReversesTheFee();
+    void aWriteOffTakesOutOfTransitOnlyWhatWasThere();
     void theRestOfAPayoutIsMatchedByHand();
     void aChargeThatIsToldAfterItsWriteOffIsACase();
     void aWrongMatchIsTakenBackByTwoPeople();
@@ -76,10 +77,6 @@ void WriteOffTest::whatIsMissingOfAPayoutIsAFeeAsItWasShown()
     QCOMPARE(desk.sql("select string_agg(kind || ' ' || at_risk_minor, ', ') from tekil.reconciliation_case where "
                       "state = 'open'"),
              std::string("suspense 2"));
-    // A payout of payments from accounts does not pass the clearing account, so its write-off leaves nothing in
-    // transit.
-    import(desk, bankFile({SettlementBooks::lineOf(desk.paid, "CAP-1")}));
-    QCOMPARE(desk.sql("select count(*) from tekil.payouts_in_transit(current_date + 1)"), std::string("0"));
     QCOMPARE(desk.request("ops1", about("write_off", ask.object)).code, std::string("object_state"));
     QCOMPARE(desk.complaints(), std::string());
 }
@@ -118,6 +115,22 @@ void WriteOffTest::whatComesOfAShortPayoutAfterItsWriteOffReversesTheFee()
     QCOMPARE(desk.execute(), std::string("executed"));
     QCOMPARE(written(desk), std::string("clearing 100, fees -100, clearing -70, fees 70"));
     QCOMPARE(desk.complaints(), std::string());
+}
+
+// Payments from accounts do not pass the clearing account, so only a payout's card payments are in transit.
+void WriteOffTest::aWriteOffTakesOutOfTransitOnlyWhatWasThere()
+{
+    ActionDesk desk;
+    import(desk, bankFile({SettlementBooks::lineOf(desk.paid, "CAP-1")}));
+    import(desk, payoutFile({{"TX000117", 3'000}}));
+    import(desk, statementOf({{"09.03.2026", "TX000117", 2'950}}));
+    desk.approved(about("write_off", openCase(desk, "payout_short")));
+    QCOMPARE(desk.execute(), std::string("executed"));
+    for (const auto& [cards, inTransit] : {std::pair("0", "0"), {"20", "0"}, {"50", "0"}, {"80", "30"}, {"-5", "-5"}}) {
+        desk.sql(std::string("update tekil.clearing_payout set claimed_minor = ") + cards);
+        QCOMPARE(desk.sql("select coalesce(sum(amount_minor), 0) from tekil.payouts_in_transit(current_date + 1)"),
+                 std::string(inTransit));
+    }
 }
 
 void WriteOffTest::theRestOfAPayoutIsMatchedByHand()
