@@ -96,10 +96,16 @@ int CsvColumns::indexOf(const std::string& foldedName) const
     return found == m_header.end() ? -1 : static_cast<int>(found - m_header.begin());
 }
 
-int CsvColumns::findWithCurrency(const std::string& name)
+// Folding drops a name's percent sign. Even a confirmed layout must not read such a column as an amount.
+bool CsvColumns::isRate(const Profile& profile, int index) const
+{
+    return !profile.asReleased && nameAt(index).find('%') != std::string::npos;
+}
+
+int CsvColumns::findWithCurrency(const Profile& profile, const std::string& name)
 {
     for (std::size_t i = 0; i < m_header.size(); ++i) {
-        if (!m_header[i].starts_with(name + " "))
+        if (!m_header[i].starts_with(name + " ") || isRate(profile, static_cast<int>(i)))
             continue;
         std::string_view rest = std::string_view(m_header[i]).substr(name.size() + 1);
         if (rest.starts_with("in "))
@@ -113,8 +119,7 @@ int CsvColumns::findWithCurrency(const std::string& name)
     return -1;
 }
 
-// Of several amount columns with this folded name, the one that the profile spells exactly comes first. A percent sign
-// that the profile does not have makes a column a rate, which even a confirmed layout must not read as an amount.
+// Of several amount columns with this folded name, the one that the profile spells exactly comes first.
 int CsvColumns::findNamed(const Profile& profile, const std::string& name, bool isMoney)
 {
     const int first = indexOf(name);
@@ -123,7 +128,7 @@ int CsvColumns::findNamed(const Profile& profile, const std::string& name, bool 
     for (auto i = static_cast<std::size_t>(first); i < m_header.size(); ++i)
         if (m_header[i] == name && profile.exactNames.contains(exactName(m_names[i])))
             return static_cast<int>(i);
-    if (!profile.asReleased && nameAt(first).find('%') != std::string::npos)
+    if (isRate(profile, first))
         return -1;
     m_respelled.push_back(first);
     return first;
@@ -145,7 +150,8 @@ void CsvColumns::findRole(const Profile& profile, Role role)
     if (!profile.detectFormats || !isAmount(role))
         return;
     for (const std::string& name : names)
-        if (const int index = found.empty() || role == Role::Deduction ? findWithCurrency(name) : -1; index >= 0)
+        if (const int index = found.empty() || role == Role::Deduction ? findWithCurrency(profile, name) : -1;
+            index >= 0)
             found.push_back(index);
 }
 
@@ -188,7 +194,7 @@ bool CsvColumns::fits(const Profile& profile, const std::vector<std::string>& he
     for (const std::string& name : profile.fees) {
         int index = findNamed(profile, name, true);
         if (index < 0 && profile.detectFormats)
-            index = findWithCurrency(name);
+            index = findWithCurrency(profile, name);
         if (index >= 0)
             m_fees.push_back(index);
     }

@@ -42,7 +42,8 @@ public:
 private:
     int findNamed(const Profile& profile, const std::string& name, bool isMoney);
     void findRole(const Profile& profile, Role role);
-    int findWithCurrency(const std::string& name);
+    int findWithCurrency(const Profile& profile, const std::string& name);
+    bool isRate(const Profile& profile, int index) const;
     void sortTheRest(const Profile& profile);
 
     std::array<std::vector<int>, kRoles> m_roles;

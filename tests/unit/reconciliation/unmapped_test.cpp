@@ -165,7 +165,7 @@ void UnmappedTest::aNameCountsWithItsPunctuation()
 {
     QCOMPARE(questionsOf(withColumn(kBarePos, {"2,49", "2,49"}, "Komisyon*")), "column_respelled");
     // A rate is not read at all, so confirming the layout cannot make it a fee.
-    for (const char* name : {"Komisyon (%)", "% Komisyon", "Komisyon %"})
+    for (const char* name : {"Komisyon (%)", "% Komisyon", "Komisyon %", "Komisyon % (TL)"})
         QCOMPARE(questionsOf(withColumn(kBarePos, {"2,49", "2,49"}, name)), "column_has_numbers");
     for (const char* name : {"KOMİSYON", "Komisyon_Tutarı", "Komisyon (TL)"})
         QCOMPARE(questionsOf(withColumn(kBarePos, {"2,49", "2,49"}, name)), "");
