@@ -259,6 +259,11 @@ private Q_SLOTS:
             pickAccount(picker, code, code + u" · "_s);
             QCOMPARE(picker->account(), (QJsonObject{{u"purpose"_s, QLatin1StringView(purpose)}}));
         }
+        QCOMPARE(offeredAccounts(picker, u"2900"_s).size(), 1);
+        QVERIFY(picker->choices()->popup()->sizeHintForRow(0) >= picker->height());
+        QTest::keyClick(picker->choices()->popup(), Qt::Key_Down);
+        QTest::keyClick(picker->choices()->popup(), Qt::Key_Return);
+        QCOMPARE(picker->account(), (QJsonObject{{u"purpose"_s, u"suspense"_s}}));
         pickAccount(picker, u"bank"_s, u"1000"_s);
         form->ownFields()->findChild<QComboBox*>()->setCurrentText(u"EUR"_s);
         QTRY_VERIFY(picker->number() > 0);
