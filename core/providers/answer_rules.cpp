@@ -267,9 +267,15 @@ Report storedError(const Flow& flow, int httpStatus, const JsonValue& stored, Op
     return report;
 }
 
+std::string transportErrorOf(const http::Outcome& outcome)
+{
+    const auto* silence = std::get_if<http::NoAnswer>(&outcome);
+    return silence ? silence->why : std::get<http::NotSent>(outcome).why;
+}
+
 ChargeOutcome withoutResponse(const http::Outcome& outcome)
 {
-    ChargeOutcome result;
+    ChargeOutcome result{.transportError = transportErrorOf(outcome)};
     if (const auto* silence = std::get_if<http::NoAnswer>(&outcome)) {
         result.code = "no_answer";
         result.sentAt = silence->sentAt;
@@ -360,6 +366,7 @@ InquiryOutcome classifyInquiry(const Adapter& adapter, const http::Outcome& outc
     if (!answered) {
         result.charge.code = "inquiry_failed";
         result.charge.unreached = true;
+        result.charge.transportError = transportErrorOf(outcome);
         return result;
     }
     auto [report, charge, isTekilObject] = read(adapter, *answered, subject, true, apiSecret);

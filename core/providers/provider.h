@@ -101,6 +101,7 @@ struct ChargeOutcome {
     bool isReplayedError = false; // a 5xx that the provider has stored under the idempotency key
     std::optional<StageDetails> stage = {};
     std::optional<std::string> refusal = {}; // JSON: the provider's explanation, for the merchant
+    std::string transportError = {}; // why there is no response, for the log
 
     bool reachedProvider() const { return proof != Proof::NotSent || httpStatus.has_value(); }
     bool isForbidden() const { return proof == Proof::NotSent && httpStatus == 403; } // the key lacks a permission
