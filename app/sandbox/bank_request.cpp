@@ -26,6 +26,8 @@ constexpr std::array<std::string_view, 7> kCheckoutMembers{"operationId", "merch
 constexpr std::array<std::string_view, 4> kRefundMembers{"operationId", "originalOperationId", "amount", "currency"};
 constexpr std::array<std::string_view, 5> kWithdrawalMembers{"operationId", "merchantReference", "amount", "currency",
                                                              "destination"};
+// A request of version 2 has an order number. A gateway ignores the members of it that it does not need.
+constexpr std::string_view kVersion2Member = "orderNumber";
 
 Error invalid(std::string detail)
 {
@@ -159,7 +161,7 @@ Result<BankOperation> readOperation(const http::Request& request, BankKind kind)
                         : isNew                        ? Names(kChargeMembers)
                                                        : Names(kRefundMembers);
     for (const JsonMember& member : body->members)
-        if (std::find(known.begin(), known.end(), member.name) == known.end())
+        if (!body->find(kVersion2Member) && std::find(known.begin(), known.end(), member.name) == known.end())
             return invalid("member \"" + member.name + "\" is not known");
     const auto operationId = readText(*body, "operationId", true);
     if (!operationId)

@@ -47,6 +47,15 @@ constexpr std::string_view successStatusOf(OperationKind kind)
     return "";
 }
 
+// Who asks for an operation, and what for.
+struct Order {
+    std::string merchant = {};
+    std::optional<std::int64_t> accountId = {}, creditAccountId = {};
+    std::optional<std::string> customerId = {}, description = {};
+    std::optional<std::string> metadata = {}; // canonical JSON
+    std::string paymentType = {};
+};
+
 // The operation that a request is about.
 struct Subject {
     OperationKind kind = OperationKind::Charge;
@@ -62,10 +71,19 @@ struct Subject {
     Checkout checkout = {}; // once the page exists, only isManual and offersInstalments are set
     bool isOverdue = false; // the page expired so long ago that a payment begun on it has ended too
     std::string destination = {}; // a withdrawal's token; empty for the provider account's default
+    Order order = {};
 };
 
 // The reason of a Pending report while the customer has yet to pay.
 inline constexpr const char* kCustomerAction = "customer_action";
+// The cause of an error by which a gateway says that its bank may have executed the request.
+inline constexpr std::string_view kNoBankResponse = "bank_no_response";
+
+// What a gateway's bank calls an operation. Unlike aliases, these may recur in other operations.
+struct BankReferences {
+    std::string authorizationCode = {};
+    std::vector<std::string> others = {};
+};
 
 // A response or event in Tekil's terms.
 struct Report {
@@ -105,6 +123,9 @@ struct Report {
     std::string price = {}; // the order's part of `amount`, if that may include a surcharge for instalments
     int instalments = 0;
     std::string message = {}, parameter = {}, requestId = {}; // the provider's explanation of an error
+    std::string declineMessage = {}; // a gateway's explanation, for the merchant
+    std::string_view cause = {}; // a literal: why a gateway has no outcome
+    BankReferences bank = {};
 };
 
 // One kind of operation at one provider.
@@ -144,6 +165,10 @@ class Adapter {
 public:
     virtual ~Adapter() = default;
     virtual const Kind& kind() const = 0;
+    // The kind's name, unless the kind has several versions of its protocol. See tekil.adapter_name.
+    virtual std::string_view name() const { return kind().name; }
+    // The version of this adapter that built a stored request body, and must therefore build its re-sends.
+    virtual const Adapter& authorOf(std::string_view /*body*/) const { return *this; }
 
     // Null if the provider does not support the kind. Implement it as one switch without a default.
     virtual const Flow* findFlow(OperationKind operation) const = 0;

@@ -58,7 +58,8 @@ Result<void> checkWith(const Adapter* adapter, const Subject& subject)
 // To add a provider, add its adapter here.
 std::span<const Adapter* const> adapters()
 {
-    static const std::array all{&genericAdapter(), &stripeAdapter(), &iyzicoAdapter()};
+    static const std::array all{&genericAdapter(Protocol::V1), &genericAdapter(Protocol::V2), &stripeAdapter(),
+                                &iyzicoAdapter()};
     return all;
 }
 
@@ -78,10 +79,10 @@ Result<void> Adapter::checkSecret(std::string_view secret) const
     return {};
 }
 
-const Adapter* findAdapter(std::string_view kind)
+const Adapter* findAdapter(std::string_view name)
 {
     for (const Adapter* adapter : adapters())
-        if (adapter->kind().name == kind)
+        if (adapter->name() == name)
             return adapter;
     return nullptr;
 }
@@ -90,7 +91,8 @@ std::vector<Kind> kinds()
 {
     std::vector<Kind> all;
     for (const Adapter* adapter : adapters())
-        all.push_back(adapter->kind());
+        if (adapter->name() == adapter->kind().name)
+            all.push_back(adapter->kind());
     all.push_back(kInternal);
     return all;
 }
@@ -105,7 +107,7 @@ std::string refusingKinds(const Subject& subject)
     std::string names(checkWith(nullptr, subject) ? "" : kInternal.name);
     for (const Adapter* adapter : adapters())
         if (!checkWith(adapter, subject))
-            names.append(names.empty() ? "" : ",").append(adapter->kind().name);
+            names.append(names.empty() ? "" : ",").append(adapter->name());
     return names;
 }
 

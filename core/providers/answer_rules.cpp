@@ -52,6 +52,22 @@ std::vector<std::string> usableAliases(const Report& report)
     return aliases;
 }
 
+BankReferences usableBankReferences(const Report& report)
+{
+    constexpr std::size_t kMostOthers = 8;
+    const auto isUsable = [](const std::string& text, std::size_t maxLength) {
+        return upTo(maxLength, text) && std::ranges::none_of(text, [](unsigned char c) { return c < ' '; });
+    };
+    BankReferences bank;
+    if ((report.status == Status::Done || report.status == Status::Authorized)
+        && isUsable(report.bank.authorizationCode, kMaxCodeLength))
+        bank.authorizationCode = report.bank.authorizationCode;
+    for (const std::string& other : report.bank.others)
+        if (isUsable(other, kMaxReferenceLength) && other != report.reference && bank.others.size() < kMostOthers)
+            bank.others.push_back(other);
+    return bank;
+}
+
 bool isPageUrl(std::string_view url)
 {
     constexpr std::size_t kMaxUrlLength = 4'096;
@@ -132,6 +148,8 @@ void applyReport(const Report& report, const Subject& subject, ChargeOutcome& ou
     } else if (report.status == Status::Declined) {
         outcome.proof = Proof::Declined;
         outcome.code = upTo(kMaxCodeLength, report.code).value_or("declined");
+        if (const std::string message = safeMessage(report.declineMessage, subject); !message.empty())
+            outcome.refusal = JsonWriter().member("message", message).take();
     } else if (report.status == Status::Prepared) {
         outcome.code = "unconfirmed";
     } else {
@@ -140,6 +158,8 @@ void applyReport(const Report& report, const Subject& subject, ChargeOutcome& ou
     }
     if (outcome.reference)
         outcome.aliases = usableAliases(report);
+    if (outcome.code != "unreadable_answer")
+        outcome.bank = usableBankReferences(report);
 }
 
 bool describesOperation(const Report& report)
@@ -186,6 +206,8 @@ std::optional<BreakerCause> backoffOf(Status status)
 // Why a response that says nothing about the operation leaves it as it is.
 std::string reasonOf(const Report& report, int httpStatus, bool isSuccess, bool isObject)
 {
+    if (!report.cause.empty())
+        return std::string(report.cause);
     if (!isSuccess)
         return "http_" + std::to_string(httpStatus);
     if (const auto cause = backoffOf(report.status))
@@ -247,7 +269,7 @@ bool wasNotExecuted(const Report& report)
 // nobody has its address.
 void applyError(const Report& report, const Subject& subject, bool isListed, bool isFirst, ChargeOutcome& outcome)
 {
-    if (!report.operationId.empty() && !isAbout(report, subject))
+    if ((!report.operationId.empty() && !isAbout(report, subject)) || report.cause == kNoBankResponse)
         return;
     const bool isRejected = report.status == Status::Rejected;
     if (isFirst ? isListed || isRejected : isRejected && subject.kind == OperationKind::Checkout)
@@ -463,14 +485,18 @@ bool reportsDispute(std::string_view object)
     return json && json->textOf("status").starts_with("dispute");
 }
 
-ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, OperationKind kind)
+ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, OperationKind kind,
+                             bool offersInstalments)
 {
     ChargeOutcome outcome;
     outcome.code = "unreadable_answer";
     outcome.httpStatus = 200;
     outcome.answer = std::string(object);
     const auto json = parseJson(object);
-    const Subject subject{.kind = kind, .operationId = operationId, .amount = amount};
+    const Subject subject{.kind = kind,
+                          .operationId = operationId,
+                          .amount = amount,
+                          .checkout = {.offersInstalments = offersInstalments}};
     if (!json || !json->isObject())
         return outcome;
     applyReport(genericAdapter().flowOf(subject).readResponse(200, *json, subject), subject, outcome);

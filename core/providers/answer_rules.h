@@ -38,6 +38,7 @@ std::vector<std::string> aliasesOf(const JsonValue& object);
 // The card that an object of Tekil's protocol says was saved. Empty if there is none.
 TextFields savedMethodOf(const JsonValue& object);
 // What such an object proves of it, as an inquiry's answer would.
-ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, OperationKind kind);
+ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, OperationKind kind,
+                             bool offersInstalments = false);
 
 } // namespace tekil::providers

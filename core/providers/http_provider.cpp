@@ -45,7 +45,7 @@ public:
 
     void charge(Charge charge, OnOutcome onOutcome) && override
     {
-        const Flow& flow = m_adapter.flowOf(charge.subject);
+        const Flow& flow = m_adapter.authorOf(charge.body).flowOf(charge.subject);
         auto request = flow.request(charge.subject, charge.sendBefore);
         TEKIL_CHECK(request.has_value()); // its body was stored with the attempt
         if (flow.mask(charge.subject, request->body) == request->body)

@@ -44,6 +44,7 @@ struct ProviderRow {
     std::string proxyUrl = {};
     Rates rates = {};
     Credentials credentials = {};
+    std::string adapterName = kind; // see Adapter::name()
 
     friend bool operator==(const ProviderRow&, const ProviderRow&) = default;
 };
@@ -101,6 +102,7 @@ struct ChargeOutcome {
     bool isReplayedError = false; // a 5xx that the provider has stored under the idempotency key
     std::optional<StageDetails> stage = {};
     std::optional<std::string> refusal = {}; // JSON: the provider's explanation, for the merchant
+    BankReferences bank = {};
     std::string transportError = {}; // why there is no response, for the log
 
     bool reachedProvider() const { return proof != Proof::NotSent || httpStatus.has_value(); }

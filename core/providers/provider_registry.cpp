@@ -57,7 +57,7 @@ Result<Sender> ProviderRegistry::load(db::Connection& connection, std::int64_t i
 Result<Sender> ProviderRegistry::makeSender(ProviderRow row, bool keepsGate)
 {
     const auto shared = std::make_shared<const ProviderRow>(std::move(row));
-    const Adapter* adapter = findAdapter(shared->kind);
+    const Adapter* adapter = findAdapter(shared->adapterName);
     Result<std::shared_ptr<Provider>> provider = std::shared_ptr<Provider>();
     if (adapter)
         provider = makeHttpProvider(m_loop, *adapter, shared);

@@ -92,7 +92,8 @@ Result<ProviderRow> readProvider(db::Connection& connection, std::int64_t id, co
                        .version = static_cast<std::int32_t>(rows->int64(0, 14)),
                        .proxyUrl = std::string(rows->optionalText(0, 15).value_or("")),
                        .rates = {rows->optionalInt64(0, 16).value_or(0), rows->optionalInt64(0, 17).value_or(0)},
-                       .credentials = std::move(credentials)};
+                       .credentials = std::move(credentials),
+                       .adapterName = std::string(rows->text(0, 21))};
 }
 
 } // namespace tekil::providers

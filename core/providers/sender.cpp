@@ -42,7 +42,7 @@ std::pair<std::string, std::string> testResultOf(const http::Outcome& outcome, c
 
 Sender::Sender(http::Loop& loop, std::shared_ptr<const ProviderRow> row, std::shared_ptr<Provider> provider,
                std::shared_ptr<ProviderGate> gate)
-    : m_loop(&loop), m_row(std::move(row)), m_adapter(findAdapter(m_row->kind)), m_provider(std::move(provider)),
+    : m_loop(&loop), m_row(std::move(row)), m_adapter(findAdapter(m_row->adapterName)), m_provider(std::move(provider)),
       m_gate(std::move(gate))
 {
 }

@@ -34,7 +34,14 @@ enum Column : std::uint8_t {
     CurrencyCode,
     IsLate,
     Method,
-    Buyer
+    Buyer,
+    Account,
+    CreditAccount,
+    Customer,
+    PaymentType,
+    Description,
+    Metadata,
+    MerchantName
 };
 
 } // namespace
@@ -115,6 +122,7 @@ void Worker::start(const db::Rows& rows, int row) const
     const auto currency = Currency::fromCode(rows.text(row, CurrencyCode));
     TEKIL_CHECK(currency.ok());
     const bool isLate = rows.boolean(row, IsLate);
+    const auto text = [&](Column column) { return std::optional<std::string>(rows.optionalText(row, column)); };
     m_options.start({.operationId = rows.uuid(row, Id),
                      .epoch = rows.int64(row, Epoch),
                      .merchantId = rows.int64(row, Merchant),
@@ -122,9 +130,15 @@ void Worker::start(const db::Rows& rows, int row) const
                      .providerId = rows.int64(row, Provider),
                      .request = {.invoiceId = std::string(rows.text(row, Invoice)),
                                  .invoiceIsNumber = rows.boolean(row, IsNumber),
-                                 .amount = Money(rows.int64(row, Amount), *currency)},
-                     .method = std::string(rows.optionalText(row, Method).value_or("")),
-                     .buyer = std::string(rows.optionalText(row, Buyer).value_or("")),
+                                 .amount = Money(rows.int64(row, Amount), *currency),
+                                 .customerId = text(Customer),
+                                 .paymentType = text(PaymentType),
+                                 .description = text(Description),
+                                 .creditAccountId = rows.optionalInt64(row, CreditAccount),
+                                 .metadata = text(Metadata)},
+                     .parties = {std::string(rows.text(row, MerchantName)), rows.optionalInt64(row, Account)},
+                     .method = text(Method).value_or(""),
+                     .buyer = text(Buyer).value_or(""),
                      .ifNotFound = isLate ? operations::IfNotFound::Send : operations::IfNotFound::StayUnknown,
                      .origin = isLate ? operations::Origin::Takeover : operations::Origin::Queue});
 }

@@ -52,6 +52,8 @@ Result<void> AttemptStep::run(db::Connection& connection, Batch& batch)
             m_flow.advance(operation, Stage::Call);
         } else if (rows->text(row, Refusal) == "provider_changed") {
             operation->call.leastVersion = std::numeric_limits<std::int32_t>::max();
+            if (operation->progress != Progress::PossiblySent && !operation->isRecovered())
+                operation->call.body.clear(); // no attempt has it, so it is built for the new settings
             notOpened(operation, Stage::Send);
         } else if (rows->text(row, Refusal) == "event_waiting") {
             notOpened(operation, Stage::Retry);

@@ -28,8 +28,20 @@ enum Column : std::uint8_t {
     LeaseLeft,
     Age,
     IsHeld,
-    IsPaused
+    IsPaused,
+    MerchantName,
+    Payer
 };
+
+// Of operations.claim.
+enum ClaimColumn : std::uint8_t { ClaimedId, ClaimedProvider, ClaimedMerchant, DefaultAccount };
+
+Parties partiesOf(const Request& request, const db::Rows& claimed, int row)
+{
+    const bool takesDefault = !request.accountId && !request.paysByCard() && request.kind != OperationKind::Withdrawal;
+    return {std::string(claimed.text(row, ClaimedMerchant)),
+            takesDefault ? claimed.optionalInt64(row, DefaultAccount) : request.accountId};
+}
 
 Number accountOf(const Request& request)
 {
@@ -119,13 +131,14 @@ Result<void> ClaimStep::run(db::Connection& connection, Batch& batch)
         return won.error();
     if (fault::at(fault::ClaimAfter))
         return fault::inDoubt();
-    std::unordered_map<Uuid, std::int64_t> providerOf;
+    std::unordered_map<Uuid, int> rowOf;
     for (int row = 0; row < won->count(); ++row)
-        providerOf.emplace(won->uuid(row, 0), won->int64(row, 1));
+        rowOf.emplace(won->uuid(row, ClaimedId), row);
     for (const OperationPtr& operation :
          std::exchange(batch, {})) { // in arrival order, which decides who gets the last money
-        if (const auto provider = providerOf.find(operation->id); provider != providerOf.end())
-            claimed(operation, provider->second);
+        if (const auto found = rowOf.find(operation->id); found != rowOf.end())
+            claimed(operation, won->int64(found->second, ClaimedProvider),
+                    partiesOf(operation->request(), *won, found->second));
         else
             batch.push_back(operation);
     }
@@ -161,8 +174,9 @@ Result<void> ClaimStep::replayOnly(db::Connection& connection, const Batch& batc
     return {};
 }
 
-void ClaimStep::claimed(const OperationPtr& operation, std::int64_t providerId)
+void ClaimStep::claimed(const OperationPtr& operation, std::int64_t providerId, Parties parties)
 {
+    operation->call.parties = std::move(parties);
     m_context.traffic.claimed(*operation, false);
     m_context.inFlight.assign(operation, providerId);
     m_context.watch.remember(operation);
@@ -173,7 +187,8 @@ void ClaimStep::claimed(const OperationPtr& operation, std::int64_t providerId)
 void ClaimStep::notClaimed(const OperationPtr& operation, const db::Rows& rows, int row)
 {
     if (rows.optionalUuid(row, Holder) == operation->id) { // our own claim, whose response was lost
-        claimed(operation, rows.int64(row, Provider));
+        claimed(operation, rows.int64(row, Provider),
+                {std::string(rows.text(row, MerchantName)), rows.optionalInt64(row, Payer)});
     } else if (!rows.isNull(row, Holder)) {
         m_context.traffic.conflicted(*operation);
         respond(operation, responseToRepeat(*operation, rows, row));

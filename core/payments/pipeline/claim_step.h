@@ -21,7 +21,7 @@ public:
     Result<void> replayOnly(db::Connection& connection, const Batch& batch, const Response& refusal);
 
 private:
-    void claimed(const OperationPtr& operation, std::int64_t providerId);
+    void claimed(const OperationPtr& operation, std::int64_t providerId, Parties parties);
     void notClaimed(const OperationPtr& operation, const db::Rows& rows, int row);
     Response responseToRepeat(const Operation& operation, const db::Rows& rows, int row);
     std::optional<Response> refusalOf(const Operation& operation, const db::Rows& rows, int row) const;

@@ -33,14 +33,17 @@ std::optional<std::string> withoutToken(std::optional<std::string> json, const p
     return json;
 }
 
-// See tekil.follow_provider, tekil.follow_page and tekil.keep_provider_errors.
+// See tekil.follow_provider, tekil.follow_page and tekil.end_operations.
 std::optional<std::string> detailsJson(const providers::ChargeOutcome& outcome, const std::optional<SecretsKey>& key)
 {
     JsonWriter json;
+    const bool hasCode = !outcome.bank.authorizationCode.empty();
     if (outcome.refusal)
-        return json.raw("error", *outcome.refusal).take();
+        json.raw("error", *outcome.refusal);
+    if (hasCode)
+        json.boolean("hasAuthorizationCode", true);
     if (!outcome.stage)
-        return std::nullopt;
+        return outcome.refusal || hasCode ? std::optional(json.take()) : std::nullopt;
     const providers::StageDetails& stage = *outcome.stage;
     if (!stage.until.empty())
         json.member("until", stage.until);
@@ -89,8 +92,26 @@ db::Arguments argumentsOf(const Report& report, Uuid instance, const std::option
     return item;
 }
 
+std::vector<db::Arguments> bankReferenceArguments(Uuid id, const providers::ChargeOutcome& outcome)
+{
+    std::vector<db::Arguments> items;
+    const auto add = [&](const std::string& reference, bool isCode) {
+        db::Arguments& item = items.emplace_back().set("id", id).set("own_reference", outcome.reference);
+        item.set("reference", reference).set("is_authorization_code", isCode);
+    };
+    if (!outcome.bank.authorizationCode.empty())
+        add(outcome.bank.authorizationCode, true);
+    for (const std::string& other : outcome.bank.others)
+        add(other, false);
+    return items;
+}
+
 Result<void> FinishStep::run(db::Connection& connection, Batch& batch)
 {
+    std::vector<db::Arguments> references;
+    for (const OperationPtr& operation : batch)
+        std::ranges::move(bankReferenceArguments(operation->id, operation->outcome.details),
+                          std::back_inserter(references));
     std::vector<db::Arguments> aliases; // a report may already have used those that an inquiry returns
     for (const OperationPtr& operation : batch)
         for (const std::string& alias : operation->outcome.details.aliases)
@@ -102,6 +123,8 @@ Result<void> FinishStep::run(db::Connection& connection, Batch& batch)
     if (fault::at(fault::FinishBefore))
         return fault::away();
     if (auto stored = db::runBatch(connection, sql::providers::keepAliases, aliases); !stored)
+        return stored.error();
+    if (auto stored = db::runBatch(connection, sql::providers::keepBankReferences, references); !stored)
         return stored.error();
     if (auto completed = completeOrdinary(connection, batch); !completed || batch.empty())
         return completed;
@@ -127,7 +150,7 @@ Result<void> FinishStep::completeOrdinary(db::Connection& connection, Batch& bat
     for (const OperationPtr& operation : batch)
         if (const providers::ChargeOutcome& details = operation->outcome.details; isOrdinary(operation)) {
             db::Arguments& item = items.emplace_back().set("id", operation->id).set("reference", details.reference);
-            item.set("http_status", details.httpStatus);
+            item.set("http_status", details.httpStatus).set("has_code", !details.bank.authorizationCode.empty());
             item.set("response", withoutToken(details.answer, operation->request().method));
         }
     if (items.empty())

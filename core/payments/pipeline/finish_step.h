@@ -15,6 +15,8 @@ struct Report {
 };
 // For operations.finish.
 db::Arguments argumentsOf(const Report& report, Uuid instance, const std::optional<SecretsKey>& key);
+// For providers.keep_bank_references, which must run before the finish.
+std::vector<db::Arguments> bankReferenceArguments(Uuid id, const providers::ChargeOutcome& outcome);
 
 class FinishStep : public Step {
 public:

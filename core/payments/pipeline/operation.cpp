@@ -66,7 +66,14 @@ providers::Subject Operation::subject() const
             .spentKeys = call.spentKeys,
             .checkout = request().checkout.value_or(providers::Checkout()),
             .isOverdue = call.isOverdue,
-            .destination = request().destination.value_or("")};
+            .destination = request().destination.value_or(""),
+            .order = {.merchant = call.parties.merchant,
+                      .accountId = call.parties.payer,
+                      .creditAccountId = request().creditAccountId,
+                      .customerId = request().customerId,
+                      .description = request().description,
+                      .metadata = request().metadata,
+                      .paymentType = request().paymentType.value_or(std::string(kDefaultPaymentType))}};
 }
 
 std::size_t Operation::route() const

@@ -63,6 +63,12 @@ struct Attempt {
     std::string sendBefore = {}; // the same, for the provider
 };
 
+// What the claim has resolved for a request.
+struct Parties {
+    std::string merchant = {}; // its name
+    std::optional<std::int64_t> payer = {}; // the account, which may be the merchant's default
+};
+
 class Operation {
 public:
     Operation(Uuid operationId, Submission submission, Origin cameFrom);
@@ -107,6 +113,7 @@ public:
         std::int64_t providerId = 0;
         std::int32_t leastVersion = 0; // older provider settings are loaded again before they are used
         std::int32_t version = 0; // of the settings that it was last prepared or sent with
+        Parties parties;
         std::string body;
         std::string reference; // the provider's id of the operation, once known
         std::string paymentReference;

@@ -58,6 +58,7 @@ void resume(Context& context, Flow& flow, Resumed resumed, Stage stage)
     operation->outcome = std::move(resumed.outcome);
     Operation::Call& call = operation->call;
     call.leastVersion = resumed.providerVersion;
+    call.parties = std::move(resumed.parties);
     call.body = std::move(resumed.body);
     call.reference = std::move(resumed.reference);
     call.paymentReference = std::move(resumed.paymentReference);

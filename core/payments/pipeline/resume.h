@@ -12,6 +12,7 @@ struct Resumed {
     std::string key;
     std::int64_t providerId = 0;
     Request request;
+    Parties parties = {};
     std::string method = {}, buyer = {}; // as stored, perhaps encrypted; they replace the request's
     std::string body = {}; // of its first attempt
     std::string reference = {}, paymentReference = {};

@@ -37,6 +37,7 @@ void resumeAfterLoss(Context& context, Flow& flow, const Operation& operation, s
                     .key = operation.submission().key,
                     .providerId = operation.call.providerId,
                     .request = operation.request(),
+                    .parties = operation.call.parties,
                     .body = operation.call.body,
                     .paymentReference = operation.call.paymentReference,
                     .openAttempt = attempt,

@@ -104,7 +104,19 @@ void EventWorker::advance(const EventPtr& event)
 
 void EventWorker::plan(Event& event, const db::Rows& subject, int row) const
 {
-    enum Column : std::uint8_t { Kind, Amount, Code, Epoch, Merchant, Key, Payment, Reference, IsTranslated, IsStaged };
+    enum Column : std::uint8_t {
+        Kind,
+        Amount,
+        Code,
+        Epoch,
+        Merchant,
+        Key,
+        Payment,
+        Reference,
+        IsTranslated,
+        IsStaged,
+        OffersInstalments
+    };
     const auto id = providers::operationOf(event.body);
     const auto unmatched = [&](bool mayWait) {
         event.steps.push_back({[=, this, &event](db::Connection& own) { return applyUnmatched(own, event, mayWait); }});
@@ -121,7 +133,8 @@ void EventWorker::plan(Event& event, const db::Rows& subject, int row) const
     const auto kind = operationKindFromName(subject.text(row, Kind));
     TEKIL_CHECK(currency.ok() && kind.has_value());
     event.state = "applied";
-    auto outcome = providers::classifyObject(event.body, *id, Money(subject.int64(row, Amount), *currency), *kind);
+    auto outcome = providers::classifyObject(event.body, *id, Money(subject.int64(row, Amount), *currency), *kind,
+                                             subject.boolean(row, OffersInstalments));
     if (outcome.stage) // the stored body has only its mask
         outcome.stage->method = providers::TextFields::fromJson(openToken(event.savedMethod, m_key).value_or(""));
 
@@ -140,6 +153,9 @@ void EventWorker::plan(Event& event, const db::Rows& subject, int row) const
             return query(sql::events::inquire, item);
         }
     }
+    if (!subject.boolean(row, IsTranslated))
+        for (const db::Arguments& item : operations::bankReferenceArguments(*id, outcome))
+            query(sql::providers::keepBankReferences, item);
     if (id == event.paymentId && outcome.code == "unreadable_answer" && providers::reportsMovement(event.body))
         return unmatched(false); // a refund, reported under its payment's id
     if (object && outcome.code == "unreadable_answer" && reportsHold(*object, *kind))

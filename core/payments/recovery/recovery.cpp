@@ -59,7 +59,11 @@ enum Column {
     Checkout,
     IsNew,
     Destination,
-    SpentKeys
+    SpentKeys,
+    Customer,
+    CreditAccount,
+    Metadata,
+    MerchantName
 };
 
 bool isOpen(const providers::Sender& sender)
@@ -82,13 +86,17 @@ operations::Resumed resumedAt(const db::Rows& rows, int row)
                         .invoiceIsNumber = rows.boolean(row, InvoiceIsNumber),
                         .amount = Money(rows.int64(row, Amount), *currency),
                         .accountId = rows.optionalInt64(row, Account),
+                        .customerId = std::optional<std::string>(rows.optionalText(row, Customer)),
                         .paymentType = text(PaymentType),
                         .description = std::optional<std::string>(rows.optionalText(row, Description)),
                         .provider = text(ProviderName),
+                        .creditAccountId = rows.optionalInt64(row, CreditAccount),
                         .kind = *kind,
                         .paymentId = rows.optionalUuid(row, Payment),
                         .checkout = providers::Checkout::fromJson(text(Checkout)),
-                        .destination = std::optional<std::string>(rows.optionalText(row, Destination))},
+                        .destination = std::optional<std::string>(rows.optionalText(row, Destination)),
+                        .metadata = std::optional<std::string>(rows.optionalText(row, Metadata))},
+            .parties = {text(MerchantName), rows.optionalInt64(row, Account)},
             .method = text(Method),
             .buyer = text(Buyer),
             .body = text(RequestBody),

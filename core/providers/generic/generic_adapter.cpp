@@ -11,8 +11,12 @@ namespace {
 
 using Status = Report::Status;
 
-// Source: docs/providers.md, "Generic protocol". The provider's settings add its definite refusals.
-constexpr std::array kErrorRules{ErrorRule{"409", "/problems/send-before-passed", "", Status::Deferred}};
+constexpr const char* kBankNotReached = "/problems/bank-not-reached";
+constexpr const char* kBankNoResponse = "/problems/bank-no-response";
+
+// Source: docs/provider-protocol.md. The provider's settings add its definite refusals.
+constexpr std::array kErrorRules{ErrorRule{"409", "/problems/send-before-passed", "", Status::Deferred},
+                                 ErrorRule{"502 503", kBankNotReached, "", Status::Deferred}};
 
 std::string stringOf(const JsonValue& object, std::string_view name)
 {
@@ -36,6 +40,14 @@ Status statusOf(std::string_view status, OperationKind kind)
     return status == "awaiting_customer" ? Status::AwaitingCustomer : Status::Unrecognized;
 }
 
+BankReferences bankReferencesOf(const JsonValue& object)
+{
+    BankReferences bank{.authorizationCode = std::string(object.textOf("authorizationCode"))};
+    for (const JsonValue& reference : object.at("otherReferences").items)
+        bank.others.push_back(reference.text);
+    return bank;
+}
+
 Report readObject(const JsonValue& object, OperationKind kind)
 {
     const Status status = statusOf(stringOf(object, "status"), kind);
@@ -50,52 +62,57 @@ Report readObject(const JsonValue& object, OperationKind kind)
                                                                  : "declineCode"),
             .until = stringOf(object, status == Status::Authorized ? "authorizedUntil" : "expiresAt"),
             .redirectUrl = stringOf(object, "redirectUrl"),
-            .method = savedMethodOf(object)};
+            .method = savedMethodOf(object),
+            .declineMessage = status == Status::Declined ? stringOf(object, "message") : "",
+            .bank = bankReferencesOf(object)};
 }
 
-void addInvoice(JsonWriter& body, const Subject& payment)
+// A surcharge is part of the amount. An amount that is exactly the order's cannot include it, so there it is added.
+void addInstalments(Report& paid, const JsonValue& object, Money ordered)
 {
-    body.member("merchantReference", payment.invoiceId);
+    constexpr std::int64_t kMostInstalments = 99;
+    if (const auto count = minorFromDecimal(object.textOf("instalments"), 0);
+        count && *count > 0 && *count <= kMostInstalments)
+        paid.instalments = static_cast<int>(*count);
+    const Currency currency = ordered.currency();
+    const auto amount = minorFromDecimal(paid.amount, currency.exponent());
+    const auto surcharge = minorFromDecimal(object.textOf("surcharge"), currency.exponent());
+    if (!amount || !surcharge || *surcharge <= 0 || *surcharge > kMaxAmountMinor || *amount < ordered.minor())
+        return;
+    const std::int64_t total = *amount == ordered.minor() ? *amount + *surcharge : *amount;
+    paid.amount = Money(total, currency).decimal();
+    paid.price = Money(total - *surcharge, currency).decimal();
 }
 
-void addOriginal(JsonWriter& body, const Subject& subject)
+Report readResult(const JsonValue& object, const Subject& subject)
 {
-    body.member("originalOperationId", subject.paymentId.text());
+    Report report = readObject(object, subject.kind);
+    if (subject.kind == OperationKind::Checkout && report.status == Status::Done)
+        addInstalments(report, object, subject.amount);
+    return report;
 }
 
-void addCheckout(JsonWriter& body, const Subject& payment)
-{
-    addInvoice(body, payment);
-    body.member("returnUrl", payment.checkout.returnUrl).boolean("saveMethod", payment.checkout.saveMethod);
-    body.member("capture", payment.checkout.isManual ? "manual" : "automatic");
-}
-
-void addDestination(JsonWriter& body, const Subject& withdrawal)
-{
-    addInvoice(body, withdrawal);
-    body.raw("destination", JsonWriter().member("token", withdrawal.destination).take());
-}
-
-// The kinds differ only in their path, and in the members between the operation id and the amount.
+// The kinds differ only in their path and their body.
 class GenericFlow : public Flow {
 public:
-    using AddMembers = void (*)(JsonWriter& body, const Subject& subject);
+    GenericFlow(Protocol protocol, const char* path) : m_protocol(protocol), m_path(path) {}
 
-    GenericFlow(const char* path, AddMembers addMembers) : m_path(path), m_addMembers(addMembers) {}
+    Result<void> check(const Subject& subject) const override
+    {
+        if (subject.kind == OperationKind::Withdrawal && subject.destination.empty())
+            return Error{ErrorCode::RequestInvalid, "destination: is missing; this provider needs its token"};
+        if (subject.kind == OperationKind::Checkout && m_protocol == Protocol::V1)
+            return subject.checkout.page.checkSupported("a generic provider with protocol version 1", {});
+        return {};
+    }
 
     std::optional<http::OutRequest> request(const Subject& subject, std::string_view sendBefore) const override
     {
-        JsonWriter body;
-        body.member("operationId", subject.operationId.text());
-        m_addMembers(body, subject);
-        body.member("amount", subject.amount.decimal()).member("currency", subject.amount.currency().code());
-        if (const auto method = subject.method.json())
-            body.raw("paymentMethod", *method);
         return http::OutRequest{.path = m_path,
                                 .headers = {{"Content-Type", "application/json"},
                                             {"Idempotency-Key", subject.operationId.text()},
                                             {"Send-Before", std::string(sendBefore)}},
-                                .body = body.take()};
+                                .body = genericBody(m_protocol, subject)};
     }
 
     http::OutRequest inquiry(const Subject& subject) const override
@@ -103,29 +120,23 @@ public:
         return {.method = "GET", .path = m_path + "/" + subject.operationId.text()};
     }
 
-    // A re-send builds its body again, so the text of request() for a token payment must never change.
     std::string mask(const Subject& subject, std::string body) const override
     {
-        if (subject.method.empty())
+        if (subject.method.empty() && subject.kind != OperationKind::Checkout)
             return body;
-        Subject masked = subject;
-        masked.method = {};
-        for (const char* name : {"token", "customer"})
-            if (!subject.method[name].empty())
-                masked.method.add(name, "***");
-        return request(masked, {})->body;
+        return genericBody(m_protocol, withPrivateMembersMasked(subject));
     }
 
     Report readResponse(int status, const JsonValue& body, const Subject& subject) const override
     {
-        return status == 200 || status == 201 ? readObject(body, subject.kind) : readError(status, body, subject);
+        return status == 200 || status == 201 ? readResult(body, subject) : readError(status, body, subject);
     }
 
     Report readInquiry(int status, const JsonValue& body, const Subject& subject) const override
     {
         if (status == 404 && stringOf(body, "status") == "not_found")
             return {.status = Status::NotFound};
-        return status == 200 ? readObject(body, subject.kind) : readError(status, body, subject);
+        return status == 200 ? readResult(body, subject) : readError(status, body, subject);
     }
 
     Status classifyError(int httpStatus, const Report& error) const override
@@ -141,37 +152,24 @@ private:
                       .providerStatus = std::string(body.textOf("type")),
                       .message = stringOf(body, "detail")};
         report.status = classifyError(status, report);
+        if (report.providerStatus == kBankNoResponse)
+            report.cause = kNoBankResponse;
+        else if (report.providerStatus == kBankNotReached && report.status == Status::Deferred)
+            report.cause = "bank_not_reached";
         return report;
     }
 
+    Protocol m_protocol;
     std::string m_path;
-    AddMembers m_addMembers;
-};
-
-class CheckoutFlow : public GenericFlow {
-public:
-    CheckoutFlow() : GenericFlow("/checkouts", addCheckout) {}
-
-    Result<void> check(const Subject& subject) const override
-    {
-        return subject.checkout.page.checkSupported("a generic provider", {});
-    }
-};
-
-class WithdrawalFlow : public GenericFlow {
-public:
-    WithdrawalFlow() : GenericFlow("/withdrawals", addDestination) {}
-
-    Result<void> check(const Subject& subject) const override
-    {
-        if (subject.destination.empty())
-            return Error{ErrorCode::RequestInvalid, "destination: is missing; this provider needs its token"};
-        return {};
-    }
 };
 
 class GenericAdapter : public Adapter {
 public:
+    explicit GenericAdapter(Protocol protocol) : m_protocol(protocol) {}
+
+    std::string_view name() const override { return m_protocol == Protocol::V1 ? "generic" : "generic2"; }
+    const Adapter& authorOf(std::string_view body) const override { return genericAdapter(protocolOf(body)); }
+
     const Kind& kind() const override
     {
         static constexpr Kind kKind{.name = "generic", .title = "Tekil protocol"};
@@ -216,21 +214,22 @@ public:
     }
 
 private:
-    GenericFlow m_charge{"/charges", addInvoice};
-    GenericFlow m_refund{"/refunds", addOriginal};
-    GenericFlow m_authorization{"/authorizations", addInvoice};
-    CheckoutFlow m_checkout;
-    GenericFlow m_capture{"/captures", addOriginal};
-    GenericFlow m_cancellation{"/cancellations", addOriginal};
-    WithdrawalFlow m_withdrawal;
+    Protocol m_protocol;
+    GenericFlow m_charge{m_protocol, "/charges"};
+    GenericFlow m_refund{m_protocol, "/refunds"};
+    GenericFlow m_authorization{m_protocol, "/authorizations"};
+    GenericFlow m_checkout{m_protocol, "/checkouts"};
+    GenericFlow m_capture{m_protocol, "/captures"};
+    GenericFlow m_cancellation{m_protocol, "/cancellations"};
+    GenericFlow m_withdrawal{m_protocol, "/withdrawals"};
 };
 
 } // namespace
 
-const Adapter& genericAdapter()
+const Adapter& genericAdapter(Protocol protocol)
 {
-    static const GenericAdapter adapter;
-    return adapter;
+    static const GenericAdapter version1(Protocol::V1), version2(Protocol::V2);
+    return protocol == Protocol::V1 ? version1 : version2;
 }
 
 } // namespace tekil::providers

@@ -1,10 +1,11 @@
-// Tekil's own provider protocol (docs/providers.md), for gateways and for tekil-bank.
+// Tekil's own provider protocol (docs/provider-protocol.md), for gateways and for tekil-bank.
 #pragma once
 
-#include "core/providers/adapter.h"
+#include "core/providers/generic/generic_requests.h"
 
 namespace tekil::providers {
 
-const Adapter& genericAdapter();
+// The versions differ only in their requests.
+const Adapter& genericAdapter(Protocol protocol = Protocol::V1);
 
 } // namespace tekil::providers

@@ -7,7 +7,8 @@
 select o.kind, o.amount_minor, o.currency, case when r.lease_holder is null then coalesce(r.lease_epoch, 0) else 0 end as epoch,
        o.merchant_id, coalesce(p.idempotency_key, o.idempotency_key) as key, coalesce(p.operation_id, o.operation_id) as payment,
        o.provider_reference, (select v.kind <> 'generic' from tekil.provider v where v.provider_id = i.provider) as is_translated,
-       p.stage is not null as is_staged
+       p.stage is not null as is_staged,
+       (select s.offers_instalments from tekil.staged_payment s where s.payment_id = i.id) is true as offers_instalments
   from unnest(:provider::bigint[], :id::uuid[]) with ordinality i (provider, id)
   left join lateral (select * from tekil.operation x where x.operation_id = i.id limit 1) o on o.provider_id = i.provider
   left join tekil.payment p on p.operation_id = o.payment_id

@@ -74,7 +74,8 @@ select t.operation_id, t.lease_epoch, t.status, t.merchant_id, t.idempotency_key
         and o.id_made_at > greatest(pg_catalog.pg_postmaster_start_time(),
                                     (select i.started_at from tekil.engine_instance i where i.instance_id = :instance)))
            is true as is_new,
-       t.destination, a.spent_keys
+       t.destination, a.spent_keys, t.customer_id, t.credit_account_id, t.metadata,
+       (select m.name from tekil.merchant m where m.merchant_id = t.merchant_id) as merchant
   from taken t
   join tekil.provider v on v.provider_id = t.provider_id
   left join lateral (select * from tekil.operation x where x.operation_id = t.operation_id limit 1) o on true

@@ -115,10 +115,14 @@ events as (
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id)
     select t.merchant_id, t.idempotency_key, t.operation_id, 'dequeued', $2::uuid from taken t)
 select t.operation_id, t.lease_epoch, t.merchant_id, t.idempotency_key, t.provider_id, t.invoice_id, t.invoice_is_number,
-       t.amount_minor, t.currency, t.is_late, t.payment_method, t.buyer
+       t.amount_minor, t.currency, t.is_late, t.payment_method, t.buyer,
+       t.account_id, t.credit_account_id, t.customer_id, t.payment_type, t.description, t.metadata,
+       (select m.name from tekil.merchant m where m.merchant_id = t.merchant_id) as merchant
   from taken t
 union all
-select i.operation_id, null, null, null, null, null, null, null, null, null, null, null from input i where not i.is_known
+select i.operation_id, null, null, null, null, null, null, null, null, null, null, null,
+       null, null, null, null, null, null, null
+  from input i where not i.is_known
 
 -- name: purge_inbox
 -- Deletes up to $1 inbox rows that are past their retention. A later copy finds its payment taken, and does nothing.

@@ -6,7 +6,7 @@
 --   closed_providers  this engine takes no new work for them at present. Null for requests that are written again
 --                     after lost commits, which a pause does not stop either
 --   features          what a generic provider must support for the request
---   refusing_kinds    the provider kinds that cannot take it, and the ids of providers that have throttled its kind
+--   refusing_kinds    the adapters that cannot take it, and the ids of providers that have throttled its kind
 --   payment           of a refund, capture or cancellation, whose account and provider need no check
 -- The arrays are unnested in the select list, because in FROM each would get a tuple store.
 -- offset 0: lookups go by key, however small the tables looked when this was planned.
@@ -42,21 +42,22 @@ allowed as (
            select x.default_account_id, x.default_provider_id, x.amount_limit, x.withdrawals_allowed
              from tekil.merchant x where x.merchant_id = i.merchant_id and not x.disabled offset 0) m
      cross join lateral (
-           select x.provider_id, x.kind, x.disabled, x.features from tekil.provider x
+           select x.provider_id, x.kind, x.protocol, x.disabled, x.features from tekil.provider x
             where x.provider_id = case when i.provider_name is null then m.default_provider_id
                 else (select n.provider_id from tekil.provider n where n.name = i.provider_name) end offset 0) v
      where (:closed_providers::bigint[] is null
             or v.provider_id <> all (:closed_providers::bigint[])
                and (i.kind not in ('refund', 'withdrawal')
                     or not exists (select from tekil.outgoing_pause p where p.only_row)))
-       and (array[v.kind, v.provider_id::text] && string_to_array(i.refusing_kinds, ',')) is not true
+       and (array[tekil.adapter_name(v.kind, v.protocol), v.provider_id::text]
+            && string_to_array(i.refusing_kinds, ',')) is not true
        and (i.has_payment
             or not v.disabled and (i.kind <> 'withdrawal' or m.withdrawals_allowed)
                and (i.features is null or v.kind <> 'generic' or v.features @> string_to_array(i.features, ','))
                and case when v.provider_id = m.default_provider_id or v.kind = 'internal' then true
                         else tekil.may_use_provider(i.merchant_id, v.provider_id) end)
     offset 0)
-select * from tekil.claim_keys(array(
+select k.operation_id, k.provider_id, m.name, m.default_account_id from tekil.claim_keys(array(
     select tekil.claim_row(
                merchant_id => c.merchant_id, idempotency_key => c.idempotency_key, operation_id => c.operation_id,
                kind => r.kind, payment_id => c.payment_id, provider_id => r.provider_id,
@@ -79,7 +80,10 @@ select * from tekil.claim_keys(array(
                            and (t.by_card or not a.is_wallet or r.takes_wallets)
                       from tekil.merchant_account g, tekil.account_row(g.account_id) a
                      where g.merchant_id = c.merchant_id and g.account_id = w.account_id))
-), :instance::uuid, :lease::interval)
+), :instance::uuid, :lease::interval) k
+ cross join lateral (select x.name, x.default_account_id from tekil.merchant x
+                      where x.merchant_id = (:merchant::bigint[])[array_position(:id::uuid[], k.operation_id)]
+                     offset 0) m
 
 -- name: accept_queued
 -- Accepts claims, and leaves the operations $4 to a worker. See tekil.accept_and_queue.
@@ -244,10 +248,11 @@ select case when r.operation_id is null and m.merchant_id is null then 'merchant
        case when e.operation_id is null then r.operation_id end, coalesce(e.operation_id, p.operation_id),
        coalesce(k.refusal, nullif(a.currency, i.currency),
                 (select min(f) from string_to_table(i.features, ',') f where f <> all (v.features))),
-       v.kind, coalesce(r.response_status, h.status), coalesce(r.response_body, h.body),
+       tekil.adapter_name(v.kind, v.protocol), coalesce(r.response_status, h.status), coalesce(r.response_body, h.body),
        r.status, coalesce(r.provider_id, v.provider_id), (extract(epoch from r.locked_until - clock_timestamp()) * 1000)::bigint,
        (extract(epoch from clock_timestamp() - r.created_at) * 1000)::bigint, r.lease_holder is not null,
-       exists (select from tekil.outgoing_pause x where x.only_row)
+       exists (select from tekil.outgoing_pause x where x.only_row),
+       coalesce(m.name, (select x.name from tekil.merchant x where x.merchant_id = i.merchant_id)), r.account_id
   from unnest(:merchant::bigint[], :key::text[], :account::bigint[], :provider::text[], :amount::bigint[], :currency::text[],
     :invoice::text[], :payment::uuid[], :hash::bytea[],
               :by_card::boolean[], :features::text[], :kind::text[], :type::text[]) with ordinality

@@ -2,9 +2,12 @@
 
 -- name: complete
 -- Finishes the ordinary charges of a batch. See tekil.complete_charges.
--- parameters: id[] reference[] http_status[] response[] instance announce
-select operation_id, response_body from tekil.complete_charges(:id::uuid[], :reference::text[], :http_status::int[], :response::text[],
-    :instance::uuid, :announce::boolean)
+-- parameters: id[] reference[] http_status[] response[] instance announce has_code[]
+select c.operation_id,
+       case when (:has_code::boolean[])[array_position(:id::uuid[], c.operation_id)]
+            then tekil.respond_with_authorization_code(c.operation_id, c.response_body) else c.response_body end
+  from tekil.complete_charges(:id::uuid[], :reference::text[], :http_status::int[], :response::text[],
+                              :instance::uuid, :announce::boolean) c
 
 -- name: shrink_records
 -- Shrinks or deletes up to $1 expired records. See tekil.expire_keys.

@@ -15,6 +15,19 @@ select p.provider_id, i.alias, i.reference, p.operation_id, i.is_late
  order by p.provider_id, i.alias
 on conflict do nothing
 
+-- name: keep_bank_references
+-- Stores the authorization codes and further references that gateways have returned, except those of a second charge.
+-- parameters: id[] own_reference[] reference[] is_authorization_code[]
+insert into tekil.bank_reference (reference, operation_id, object_id, is_authorization_code)
+select i.reference, i.id, coalesce((select s.payment_id from tekil.payment_step s where s.operation_id = i.id), i.id),
+       i.is_code
+  from unnest(:id::uuid[], :own_reference::text[], :reference::text[], :is_authorization_code::boolean[])
+       as i (id, own_reference, reference, is_code)
+ where (select p.provider_reference <> i.own_reference from tekil.payment p
+         where p.operation_id = i.id and p.status = 'Completed') is not true
+ order by i.reference, i.id, i.is_code desc
+on conflict do nothing
+
 -- name: with_credentials
 -- The providers that an engine can call only if it can decrypt their credentials.
 select distinct c.provider_id from tekil.provider_credential c
@@ -24,7 +37,8 @@ select distinct c.provider_id from tekil.provider_credential c
 select v.provider_id, v.name, v.base_url, v.can_idempotent, v.can_inquiry, v.timeout_ms, v.max_concurrency, v.definite_refusals::text,
        (extract(epoch from v.send_deadline) * 1000)::bigint, v.breaker_min_calls, v.breaker_percent,
        (extract(epoch from v.breaker_window) * 1000)::bigint, (extract(epoch from v.breaker_open) * 1000)::bigint,
-       v.kind, v.version, v.proxy_url, v.rate_per_second, v.rate_per_minute, c.name, c.value, v.breaker_failures
+       v.kind, v.version, v.proxy_url, v.rate_per_second, v.rate_per_minute, c.name, c.value, v.breaker_failures,
+       tekil.adapter_name(v.kind, v.protocol)
   from tekil.provider v left join tekil.provider_credential c on c.provider_id = v.provider_id
  where v.provider_id = $1
 

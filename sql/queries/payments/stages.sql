@@ -20,8 +20,10 @@ select s.return_url, (select tekil.prompt_inquiry(p.payment_id)::text from promp
 -- Customers return to a provider's public URL, or else to the origin at which the merchant reached the engine. In a named cell, the
 -- path routes to that cell.
 -- parameters: merchant[] provider[] origin[] is_manual[]
-select v.provider_id, v.name, v.kind, nullif(coalesce(v.public_url, i.origin), '') || c.path as url, v.payment_methods,
-       f.provider_id, f.name, f.kind, nullif(coalesce(f.public_url, i.origin), '') || c.path as fallback_url, f.payment_methods
+select v.provider_id, v.name, tekil.adapter_name(v.kind, v.protocol),
+       nullif(coalesce(v.public_url, i.origin), '') || c.path as url, v.payment_methods,
+       f.provider_id, f.name, tekil.adapter_name(f.kind, f.protocol),
+       nullif(coalesce(f.public_url, i.origin), '') || c.path as fallback_url, f.payment_methods
   from unnest(:merchant::bigint[], :provider::text[], :origin::text[], :is_manual::boolean[]) with ordinality i (merchant, provider, origin, is_manual)
  cross join (select coalesce((select '/cells/' || x.name from tekil.cell x), '') as path) c
   left join tekil.merchant m on m.merchant_id = i.merchant and i.provider is null

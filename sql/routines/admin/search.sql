@@ -44,7 +44,9 @@ begin
         union all
         (select t.transfer_id, 'reference' from tekil.merchant_transfer t where t.reference = word limit 8)
         union all
-        (select f.refund_id, 'provider_reference' from tekil.refund f where f.provider_reference = word limit 8)
+        (select case when o.kind in ('refund', 'withdrawal') then o.operation_id else o.payment_id end, k.known_by
+           from tekil.operations_known_as(word) k
+          cross join lateral (select * from tekil.operation x where x.operation_id = k.operation_id limit 1) o limit 8)
         union all
         (select w.withdrawal_id, 'provider_reference' from tekil.withdrawal w where w.provider_reference = word limit 8)
         union all

@@ -44,6 +44,7 @@ as $$
 begin
     -- Tekil's ids are version 7, and a restore may have lost the operation.
     return substr(tekil.uuid_of(operation_ref)::text, 15, 1) = '7' is true
+        or substr(tekil.id_prefix_of_order(coalesce(operation_ref, merchant_ref)), 13, 1) = '7' is true
         or exists (select from (select * from tekil.payment x where x.invoice_id = merchant_ref offset 0) p where p.provider_id = provider)
         or exists (select from tekil.case_booking b where b.reference = provider_ref and b.provider_id = provider)
         or exists (select from tekil.idempotency_record r

@@ -157,7 +157,10 @@ as $$
                                         where r.kind in ('payment', 'authorization', 'checkout') and r.status = 'Unknown'))
        and p.provider_reference = payments_known_as.name
     union
-    select f.operation_id, 'refund' from tekil.refund f where f.provider_reference = payments_known_as.name
+    select o.payment_id, case o.kind when 'refund' then 'refund' else 'reference' end
+      from tekil.operations_known_as(payments_known_as.name) k
+     cross join lateral (select * from tekil.operation x where x.operation_id = k.operation_id limit 1) o
+     where o.payment_id is not null
     union
     select f.operation_id, 'refund' from tekil.refund f where f.refund_id = tekil.uuid_of(payments_known_as.name)
     union

@@ -110,6 +110,8 @@ begin
             || coalesce((select jsonb_build_object('code', e.code, 'request_id', e.request_id,
                                     'message', case when console.reads_customers() then e.message end)
                            from tekil.provider_error e where e.object_id = id), '{}')
+            || jsonb_strip_nulls(jsonb_build_object('order_number', tekil.sent_order_number(id),
+                                                    'authorization_code', tekil.authorization_code(id)))
             || coalesce((select jsonb_build_object('pending_reason', n.reason, 'overdue_us', (extract(epoch from n.overdue_at) * 1000000)::bigint)
                            from tekil.pending_operation n where r.status = 'Unknown' and n.id = r.record_id), '{}'),
         'outcome_source', case when r.kind = 'transfer' then 'engine' else tekil.outcome_source(id) end,

@@ -50,6 +50,7 @@ declare
     tagged constant uuid[] := array(select m.id from console.with_metadata(metadata_name, metadata) m);
     refused constant uuid[] := array(select tekil.refused_for(word));
     named constant uuid := tekil.uuid_of(word);
+    known constant uuid[] := array(select k.operation_id from tekil.operations_known_as(word) k);
 begin
     return query
     with movement as not materialized (
@@ -62,6 +63,8 @@ begin
         (select m.id, m.created_at, 2, 'key' from movement m where m.key = word order by 2 desc limit 8)
         union all
         (select m.id, m.created_at, 3, 'reference' from movement m where word in (m.reference, m.provider_reference) order by 2 desc limit 8)
+        union all
+        (select m.id, m.created_at, 3, 'reference' from movement m where m.id = any (known) order by 2 desc limit 8)
         union all
         (select m.id, m.created_at, 4, 'reference' from movement m where m.reference like prefix order by 2 desc limit 8)
         union all

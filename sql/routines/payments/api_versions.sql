@@ -44,8 +44,15 @@ begin
                               from tekil.payment p join tekil.currency c on c.code = p.currency where p.operation_id = object) end
               from tekil.staged_payment s where s.payment_id = object));
     end if;
-    if strpos(body, ',"failureCode":"provider_refused"') > 0 and strpos(body, ',"providerError":{') = 0 then
+    if strpos(body, ',"failureCode":"provider_refused"') + strpos(body, ',"declineCode":"') > 0
+       and strpos(body, ',"providerError":{') = 0 then
         members := concat(members, tekil.provider_error_json(object));
+    end if;
+    if starts_with(shown_status, 'Completed') or starts_with(shown_status, 'Authorized') then
+        perform from tekil.bank_reference b where b.object_id = object; -- cheaper than the call
+        if found and strpos(tekil.without_metadata(body), ',"authorizationCode":"') = 0 then
+            members := concat(members, ',"authorizationCode":' || to_json(tekil.authorization_code(object)));
+        end if;
     end if;
     if starts_with(shown_status, 'Unknown') then
         members := concat(members, (select ',"pendingReason":' || to_json(n.reason) from tekil.pending_operation n where n.id = object));

@@ -228,6 +228,12 @@ create or replace function tekil.of_earlier_account(provider_version int, starte
     return coalesce(provider_version < account_version, started_at < switched_until, false);
 grant execute on function tekil.of_earlier_account(int, timestamptz, int, timestamptz) to tekil_engine;
 
+-- The engine's name for the adapter that builds a provider's requests. See Adapter::name().
+create or replace function tekil.adapter_name(kind text, protocol smallint) returns text
+    language sql immutable parallel safe
+    return case protocol when 1 then kind else kind || protocol::text end;
+grant execute on function tekil.adapter_name to tekil_engine;
+
 -- The attempts with their request bodies, whether those are stored or derived.
 create or replace view tekil.attempt_request as
 select a.operation_id, a.attempt, a.state, a.started_at, a.send_before, a.provider_version,

@@ -41,7 +41,11 @@ begin
     -- 3. Store the responses that retries will get.
     perform tekil.close_operations(decided, moment);
     perform tekil.keep_provider_errors(decided, details)
-      where exists (select from unnest(decided) d where d.outcome = 'refused');
+      where exists (select from unnest(decided) d where d.outcome in ('refused', 'declined'));
+    perform tekil.respond_with_authorization_code(d.operation_id,
+                (select k.response_body from tekil.key_response k where k.operation_id = d.operation_id))
+       from unnest(decided) d
+      where d.becomes = 'Completed' and details[d.arrival]::jsonb ? 'hasAuthorizationCode';
     insert into tekil.kept_body -- retention purges the bodies of these attempts later
     select d.operation_id, moment from unnest(decided) d
      where d.becomes in ('Completed', 'Failed') and d.kind not in ('payment', 'authorization', 'checkout')
@@ -306,8 +310,9 @@ end
 $$;
 grant execute on function tekil.record_changes to tekil_engine;
 
--- Keeps why providers refused these operations, whose records have just been closed. A merchant with API version 2 gets
--- it in the stored response too. `details` has the member `error`, unless a stored response was classified again.
+-- Keeps why providers refused or declined these operations, whose records have just been closed. A merchant with API
+-- version 2 gets it in the stored response too. `details` has the member `error`, unless a stored response was
+-- classified again or a decline came without a message.
 create or replace function tekil.keep_provider_errors(decided tekil.finish_row[], details text[]) returns void
     language plpgsql
     set search_path = pg_catalog
@@ -320,7 +325,9 @@ begin
                coalesce((select s.payment_id from tekil.payment_step s where s.operation_id = d.operation_id),
                         d.operation_id) as object_id,
                (select m.api_version from tekil.merchant m where m.merchant_id = d.merchant_id)
-          from unnest(decided) d where d.outcome = 'refused' and d.becomes = 'Failed'
+          from unnest(decided) d
+         where d.becomes = 'Failed'
+           and (d.outcome = 'refused' or d.outcome = 'declined' and details[d.arrival]::jsonb ? 'error')
     loop
         insert into tekil.provider_error (object_id, code, message, parameter, request_id)
         values (refusal.object_id, substring(refusal.code from '^refused_(.+)'), refusal.error ->> 'message',

@@ -112,7 +112,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("kind");
         for (const Adapter* adapter : adapters()) {
-            const std::string name(adapter->kind().name);
+            const std::string name(adapter->name());
             QTest::newRow(name.c_str()) << QString::fromStdString(name);
         }
     }
@@ -121,6 +121,7 @@ private Q_SLOTS:
     {
         QFETCH_GLOBAL(QString, kind);
         m_adapter = findAdapter(kind.toStdString());
+        kind = QString::fromStdString(std::string(m_adapter->kind().name));
         QFile file(QString::fromStdString(test::sourceDirectory()) + u"/tests/data/providers/"_s + kind + u".json"_s);
         QVERIFY2(file.open(QIODevice::ReadOnly), "the adapter has no samples");
         m_samples = QJsonDocument::fromJson(file.readAll()).object();

@@ -40,6 +40,8 @@ QVector<Fact> explanationFactsOf(const PaymentRecord& record)
         if (!value.isEmpty())
             facts << Fact{label, value, false, isKey};
     };
+    add(ExplanationText::tr("Order number"), said[u"order_number"].toString(), true);
+    add(ExplanationText::tr("Authorization code"), said[u"authorization_code"].toString(), true);
     add(ExplanationText::tr("Waiting for"), awaitedText(said[u"pending_reason"].toString()), false);
     if (said.contains(u"overdue_us"))
         add(ExplanationText::tr("Overdue after"), timeText(said[u"overdue_us"].toInteger()), false);

@@ -32,6 +32,8 @@ QString sentence(const QString& code)
     static constexpr auto kCommonTexts = std::to_array<CodeText>({
         {"no_answer", QT_TRANSLATE_NOOP("PaymentWords", "No response after the request was sent")},
         {"timeout", QT_TRANSLATE_NOOP("PaymentWords", "No response after the request was sent")},
+        {"bank_no_response", QT_TRANSLATE_NOOP("PaymentWords", "The gateway got no response from its bank")},
+        {"bank_not_reached", QT_TRANSLATE_NOOP("PaymentWords", "The gateway could not reach its bank")},
         {"unreadable_answer", QT_TRANSLATE_NOOP("PaymentWords", "The provider's response was not valid")},
         {"unknown_status", QT_TRANSLATE_NOOP("PaymentWords", "The provider returned an unrecognized status or code")},
         {"unconfirmed", QT_TRANSLATE_NOOP("PaymentWords", "Created at the provider, but not confirmed")},
@@ -120,6 +122,7 @@ QString reasonInShort(const QString& code)
     static constexpr auto kTexts = std::to_array<CodeText>({
         {"no_answer", QT_TRANSLATE_NOOP("PaymentWords", "No response")},
         {"timeout", QT_TRANSLATE_NOOP("PaymentWords", "No response")},
+        {"bank_no_response", QT_TRANSLATE_NOOP("PaymentWords", "No response from the bank")},
         {"unreadable_answer", QT_TRANSLATE_NOOP("PaymentWords", "Invalid response")},
         {"unknown_status", QT_TRANSLATE_NOOP("PaymentWords", "Unrecognized status")},
         {"amount_mismatch", QT_TRANSLATE_NOOP("PaymentWords", "Amount mismatch")},

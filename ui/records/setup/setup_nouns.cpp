@@ -149,81 +149,82 @@ SetupNoun merchants()
 SetupNoun providers()
 {
     const QString kind = u"change_provider"_s;
-    return {u"provider"_s,
-            Texts::tr("Providers"),
-            Texts::tr("No providers."),
-            Texts::tr("Add the bank or payment service that charges your customers."),
-            ids("providerKind shared merchants url feesPaidBy payoutsTo otherTraffic bankText fetchFrom fetchEveryMs "
-                "apiSecret "
-                "clientCertificate ca proxy proxyLogin "
-                "rate ratePerMinute simulated capability features paymentMethods publicUrl timeoutMs keyWindowMs "
-                "inquiryGraceMs notFoundFinal maxConcurrency "
-                "definiteRefusals profile cutOff zone folder settlementGraceMs feePercent feeFixed eventSecret "
-                "secretCreatedAt "
-                "oldSecretExpiresAt"),
-            {{u"add"_s,
-              kind,
-              u"add"_s,
-              Approval,
-              Texts::tr("Add provider…"),
-              {},
-              ids("name") + formFields("provider", "add", "address") + ids("givenApiSecret")
-                  + formFields("provider", "add", "owners") + formFields("provider", "add", "calls")},
-             {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"),
-              Texts::tr("Engines use the new settings without a restart."),
-              formFields("provider", "set", "address") + formFields("provider", "set", "calls")
-                  + formFields("provider", "set", "limits"),
-              SecretKind::None, isExternal},
-             {u"credentials"_s, kind, u"set"_s, Approval, Texts::tr("Credentials…"),
-              Texts::tr("Secrets are encrypted on this computer, and cannot be shown again."),
-              ids("givenApiSecret removeApiSecret sameAccount clientCertificateFile removeClientCertificate caFile "
-                  "removeCa "
-                  "proxy givenProxyLogin removeProxyLogin"),
-              SecretKind::None, isExternal},
-             {u"test"_s,
-              kind,
-              u"test"_s,
-              Immediate,
-              Texts::tr("Test…"),
-              Texts::tr("An engine sends one status inquiry, which moves no money. The result appears under Health."),
-              {},
-              SecretKind::None,
-              isExternal},
-             {u"settlement"_s, kind, u"set"_s, Approval, Texts::tr("Settlement…"),
-              Texts::tr("How this provider's settlement files are read and checked."),
-              formFields("provider", "set", "settlement"), SecretKind::None, isExternal},
-             {u"owners"_s, kind, u"set"_s, Approval, Texts::tr("Owners…"),
-              Texts::tr("Who owns the money at this provider. Earlier postings do not change."),
-              formFields("provider", "set", "owners"), SecretKind::None, isExternal},
-             {u"schedule"_s, kind, u"set"_s, Approval, Texts::tr("Fetching…"),
-              Texts::tr("An engine fetches the provider's settlement data, and applies it without approval."),
-              formFields("provider", "set", "fetch"), SecretKind::None, canFetch},
-             {u"fetch"_s,
-              kind,
-              u"fetch"_s,
-              Immediate,
-              Texts::tr("Fetch now…"),
-              Texts::tr("New rows appear as one of the provider's settlement files."),
-              {},
-              SecretKind::None,
-              isFetching},
-             {u"refetch"_s, kind, u"refetch"_s, Approval, Texts::tr("Fetch again…"),
-              Texts::tr("Imports the rows of these days that are missing, including those of a voided import."),
-              formFields("provider", "refetch"), SecretKind::None, isFetching},
-             {u"rotate"_s, kind, u"rotate_secret"_s, Approval, Texts::tr("Event secret…"),
-              Texts::tr("The provider signs its events with this secret."),
-              ids("givenSecret") + formFields("provider", "rotate_secret"), SecretKind::EventSecret, hasEventSecret},
-             {u"disable"_s,
-              kind,
-              u"disable"_s,
-              Immediate,
-              Texts::tr("Disable…"),
-              Texts::tr(
-                  "New payments are refused. Refunds and status inquiries continue. Enabling it again needs approval."),
-              {},
-              SecretKind::None,
-              isEnabled},
-             {u"enable"_s, kind, u"enable"_s, Approval, Texts::tr("Enable…"), {}, {}, SecretKind::None, isDisabled}}};
+    return {
+        u"provider"_s,
+        Texts::tr("Providers"),
+        Texts::tr("No providers."),
+        Texts::tr("Add the bank or payment service that charges your customers."),
+        ids("providerKind shared merchants url feesPaidBy payoutsTo otherTraffic bankText fetchFrom fetchEveryMs "
+            "apiSecret "
+            "clientCertificate ca proxy proxyLogin "
+            "rate ratePerMinute simulated capability features protocol paymentMethods publicUrl timeoutMs keyWindowMs "
+            "inquiryGraceMs notFoundFinal maxConcurrency "
+            "definiteRefusals profile cutOff zone folder settlementGraceMs feePercent feeFixed eventSecret "
+            "secretCreatedAt "
+            "oldSecretExpiresAt"),
+        {{u"add"_s,
+          kind,
+          u"add"_s,
+          Approval,
+          Texts::tr("Add provider…"),
+          {},
+          ids("name") + formFields("provider", "add", "address") + ids("givenApiSecret")
+              + formFields("provider", "add", "owners") + formFields("provider", "add", "calls")},
+         {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"),
+          Texts::tr("Engines use the new settings without a restart."),
+          formFields("provider", "set", "address") + formFields("provider", "set", "calls")
+              + formFields("provider", "set", "limits"),
+          SecretKind::None, isExternal},
+         {u"credentials"_s, kind, u"set"_s, Approval, Texts::tr("Credentials…"),
+          Texts::tr("Secrets are encrypted on this computer, and cannot be shown again."),
+          ids("givenApiSecret removeApiSecret sameAccount clientCertificateFile removeClientCertificate caFile "
+              "removeCa "
+              "proxy givenProxyLogin removeProxyLogin"),
+          SecretKind::None, isExternal},
+         {u"test"_s,
+          kind,
+          u"test"_s,
+          Immediate,
+          Texts::tr("Test…"),
+          Texts::tr("An engine sends one status inquiry, which moves no money. The result appears under Health."),
+          {},
+          SecretKind::None,
+          isExternal},
+         {u"settlement"_s, kind, u"set"_s, Approval, Texts::tr("Settlement…"),
+          Texts::tr("How this provider's settlement files are read and checked."),
+          formFields("provider", "set", "settlement"), SecretKind::None, isExternal},
+         {u"owners"_s, kind, u"set"_s, Approval, Texts::tr("Owners…"),
+          Texts::tr("Who owns the money at this provider. Earlier postings do not change."),
+          formFields("provider", "set", "owners"), SecretKind::None, isExternal},
+         {u"schedule"_s, kind, u"set"_s, Approval, Texts::tr("Fetching…"),
+          Texts::tr("An engine fetches the provider's settlement data, and applies it without approval."),
+          formFields("provider", "set", "fetch"), SecretKind::None, canFetch},
+         {u"fetch"_s,
+          kind,
+          u"fetch"_s,
+          Immediate,
+          Texts::tr("Fetch now…"),
+          Texts::tr("New rows appear as one of the provider's settlement files."),
+          {},
+          SecretKind::None,
+          isFetching},
+         {u"refetch"_s, kind, u"refetch"_s, Approval, Texts::tr("Fetch again…"),
+          Texts::tr("Imports the rows of these days that are missing, including those of a voided import."),
+          formFields("provider", "refetch"), SecretKind::None, isFetching},
+         {u"rotate"_s, kind, u"rotate_secret"_s, Approval, Texts::tr("Event secret…"),
+          Texts::tr("The provider signs its events with this secret."),
+          ids("givenSecret") + formFields("provider", "rotate_secret"), SecretKind::EventSecret, hasEventSecret},
+         {u"disable"_s,
+          kind,
+          u"disable"_s,
+          Immediate,
+          Texts::tr("Disable…"),
+          Texts::tr(
+              "New payments are refused. Refunds and status inquiries continue. Enabling it again needs approval."),
+          {},
+          SecretKind::None,
+          isEnabled},
+         {u"enable"_s, kind, u"enable"_s, Approval, Texts::tr("Enable…"), {}, {}, SecretKind::None, isDisabled}}};
 }
 
 SetupNoun accounts()

@@ -115,6 +115,10 @@ Fields providerFields()
                   Texts::tr("Claiming a capability that the provider lacks can charge a customer twice."))},
         {u"features"_s, declared(Texts::tr("Features"),
                                  Texts::tr("The optional calls that it supports, for example authorize,checkout"))},
+        {u"protocol"_s,
+         declared(
+             Texts::tr("Protocol version"),
+             Texts::tr("Version 2 adds the order number, the merchant and the buyer. The gateway must accept them."))},
         {u"paymentMethods"_s, declared(Texts::tr("Payment methods"),
                                        Texts::tr("For example card,ideal,sepa_debit. Leave empty for cards only."))},
         {u"publicUrl"_s,
@@ -343,7 +347,7 @@ QString choiceText(const QString& id, const QString& code)
     if (id == u"business"_s)
         return code == u"shop" ? Texts::tr("My own shop") : Texts::tr("A platform for others");
     if (id.endsWith(u"rovider"_s) || id == u"merchant"_s || id == u"profile"_s || id.endsWith(u"urrency"_s)
-        || id == u"ledgerZone"_s)
+        || id == u"ledgerZone"_s || id == u"protocol"_s)
         return code;
     const QHash<QString, QString> texts{{u"none"_s, Texts::tr("Neither idempotency nor status inquiry")},
                                         {u"inquiry"_s, Texts::tr("Status inquiry")},

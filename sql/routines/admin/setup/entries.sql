@@ -55,6 +55,7 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
            'payoutsTo', case when v.payout_merchant_id is null then 'operator' else 'merchant' end,
            'bankText', v.bank_text,
            'otherTraffic', case when v.expects_other_traffic then 'expected' else 'none' end) end
+       || case when v.kind <> 'generic' then '{}' else jsonb_build_object('protocol', v.protocol::text) end
        || case when v.kind not in ('stripe', 'iyzico') then '{}' else jsonb_build_object(
            'fetchFrom', f.starts_on, 'fetchEveryMs', (extract(epoch from coalesce(f.every, '1 hour')) * 1000)::bigint,
            'fetchStatus', case when f.starts_on is null then 'off' when f.failing_since is not null then 'failing'

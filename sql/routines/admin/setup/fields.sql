@@ -60,6 +60,8 @@ select f.noun, f.field, rtrim(f.type, '?') as type, f.type like '%?' as may_be_n
      '--capability', 'Whether a generic provider supports idempotency keys and status inquiries'),
     ('provider', 'features', 'features?', null, 'add set', 'calls', '--features',
      'All of a generic provider''s optional calls: authorize,checkout,withdraw; or none'),
+    ('provider', 'protocol', 'choice', '1 2', 'add set', 'calls', '--protocol',
+     'The version of a generic provider''s requests; at first 2. Version 1 has only the id, invoice, amount and token'),
     ('provider', 'paymentMethods', 'payment_methods?', null, 'add set', 'calls', '--payment-methods',
      'All methods of a Stripe checkout: up to 20, such as card,ideal; or none for cards only'),
     ('provider', 'publicUrl', 'url?', null, 'add set', 'calls', '--public-url',

@@ -18,6 +18,7 @@ begin
                 when f.key = 'capability' then f.value #>> '{}' <> kind.capability
                 when f.key in ('fetchFrom', 'fetchEveryMs') then kind.kind not in ('stripe', 'iyzico')
                 when f.key = 'features' then kind.kind <> 'generic' and f.value <> 'null'
+                when f.key = 'protocol' then kind.kind <> 'generic'
                 when f.key = 'paymentMethods' then kind.kind <> 'stripe' and f.value <> 'null'
                 when f.key = 'notFoundFinal' then kind.kind <> 'generic' and f.value = 'true' end;
     if change = 'add' and kind.kind <> 'internal' then
@@ -79,9 +80,9 @@ declare
     is_new_account boolean;
 begin
     if action = 'add' then
-        insert into tekil.provider (name, kind, base_url, can_idempotent, can_inquiry, timeout_ms)
+        insert into tekil.provider (name, kind, base_url, can_idempotent, can_inquiry, timeout_ms, protocol)
         select provider_name, k.kind, coalesce(change ->> 'url', k.default_url), c.capability like '%idempotent%',
-               c.capability like '%inquiry%', k.timeout_ms
+               c.capability like '%inquiry%', k.timeout_ms, case k.kind when 'generic' then 2 else 1 end
           from tekil.provider_kind k cross join lateral (select coalesce(k.capability, change ->> 'capability') as capability) c
          where k.kind = coalesce(change ->> 'providerKind', 'generic');
     end if;
@@ -104,7 +105,8 @@ begin
         return id;
     end if;
     is_new_account := action = 'set' and tekil.may_change_account(was, change) and change -> 'sameAccount' is distinct from 'true';
-    is_new_version := action = 'set' and (tekil.may_change_account(was, change) or change ?| '{proxy,ca,proxyLogin}');
+    is_new_version := action = 'set' and (tekil.may_change_account(was, change) or change ?| '{proxy,ca,proxyLogin}'
+                                          or wanted -> 'protocol' is distinct from was -> 'protocol');
     delete from tekil.provider_test t where t.provider_id = id and is_new_version;
     delete from tekil.provider_credential c where c.provider_id = id and change ? c.name;
     insert into tekil.provider_credential (provider_id, name, value, set_at) select id, c.name, c.value, moment from tekil.credentials_of(secret) c;
@@ -116,6 +118,7 @@ begin
            account_version = case when is_new_account then v.version + 1 else v.account_version end,
            switched_until = case when is_new_account then moment else v.switched_until end,
            features = array(select distinct f from string_to_table(wanted ->> 'features', ',') f order by f),
+           protocol = coalesce((wanted ->> 'protocol')::smallint, v.protocol),
            payment_methods = wanted ->> 'paymentMethods',
            public_url = rtrim(wanted ->> 'publicUrl', '/'),
            proxy_url = wanted ->> 'proxy', rate_per_second = (wanted ->> 'rate')::int, rate_per_minute = (wanted ->> 'ratePerMinute')::int,

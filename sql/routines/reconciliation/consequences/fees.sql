@@ -44,7 +44,8 @@ begin
                         -- Each number of instalments has a rate of its own.
                         and (select s.instalments > 1 from tekil.staged_payment s where s.payment_id = l.payment_id) is not true
                         and (l.payment_id is not null
-                             or not tekil.is_certification(l.provider_id, l.operation_ref, l.merchant_ref, l.provider_ref, l.original_ref))
+                             or not tekil.is_certification(l.provider_id, l.operation_ref, l.merchant_ref, l.provider_ref, l.original_ref,
+                                          l.other_refs ->> 'rrn'))
                         and not exists (
                             select from tekil.settlement_line e join tekil.settlement_file h on h.file_id = e.file_id
                              where e.payment_id = l.payment_id and e.kind = 'sale' and e.file_id < l.file_id and e.fee_minor = l.fee_minor

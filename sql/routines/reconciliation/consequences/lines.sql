@@ -147,7 +147,8 @@ as $$
       -- A row beside an unread column, or without the authorization code that its neighbours have, may be a decline. It opens a case, and waits until something else ends the operation.
       cross join lateral (select case
           when w.verdict in ('unexpected_charge', 'unexpected_refund') and l.payment_id is null
-               and tekil.is_certification(l.provider_id, l.operation_ref, l.merchant_ref, l.provider_ref, l.original_ref) then 'other_traffic'
+               and tekil.is_certification(l.provider_id, l.operation_ref, l.merchant_ref, l.provider_ref, l.original_ref,
+                                          l.other_refs ->> 'rrn') then 'other_traffic'
           when w.verdict in ('unexpected_charge', 'unexpected_refund', 'unexpected_withdrawal', 'chargeback') and l.payment_id is null and l.kind <> 'entry'
                and l.provider_id in (select x.provider_id from tekil.provider x where x.expects_other_traffic)
               then case when tekil.may_be_ours(l.provider_id, l.amount_minor, l.currency, l.event_at, l.operation_ref, l.merchant_ref, l.provider_ref)

@@ -57,6 +57,8 @@ begin
             return;
         end if;
     end if;
+    select * into operation_ids, operation_refs
+      from tekil.resolve_order_numbers(provider, operation_ids, operation_refs, merchant_refs, provider_refs, original_refs);
     -- A line that names a charge by an alias is stored under the charge's reference, by which everything else knows it.
     if exists (select from tekil.charge_alias a where a.provider_id = provider) then
         select array_agg(coalesce(c.reference, g.provider_ref) order by g.place), array_agg(coalesce(o.reference, g.original_ref) order by g.place),

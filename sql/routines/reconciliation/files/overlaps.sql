@@ -177,7 +177,8 @@ as $$
          cross join lateral (select * from tekil.settlement_line x where x.line_id = i.line_id offset 0) l
          where exists (select from tekil.certification_reference r where r.provider_id = provider)
            and l.payment_id is null and l.withdrawal_id is null
-           and tekil.is_certification(provider, l.operation_ref, l.merchant_ref, l.provider_ref, l.original_ref))
+           and tekil.is_certification(provider, l.operation_ref, l.merchant_ref, l.provider_ref, l.original_ref,
+                                          l.other_refs ->> 'rrn'))
 $$;
 
 -- Whether one of these ids names a test operation of `provider certify`. Ask only about a movement that matches no real operation.

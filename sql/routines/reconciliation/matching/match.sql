@@ -133,7 +133,9 @@ as $$
            -- What the provider knows by another reference is another charge, until nothing better is found (tekil.match_rest). What has
            -- not ended may have got a new one; then more than the order has to name it.
            and (l.provider_ref is null or p.provider_reference is null or l.provider_ref = p.provider_reference or n.is_instalment
-                or p.status <> 'Completed' and (l.named_by = 'operation' or l.kind = 'sale' and l.named_by <> 'merchant'))
+                or p.status <> 'Completed' and (l.named_by = 'operation' or l.kind = 'sale' and l.named_by <> 'merchant')
+                or tekil.has_reference(coalesce(l.refund_id, l.payment_id),
+                                       array[l.provider_ref, l.other_refs ->> 'rrn', l.other_refs ->> 'arn']))
            -- A leg is settled whole or in parts. (No "not exists": as a join it may read the whole index for each line.)
            and (select bool_and((m.part = 0) = (w.part = 0)) from tekil.settlement_match m
                  where m.leg_id = coalesce(l.refund_id, l.payment_id)) is not false

@@ -14,8 +14,8 @@ end
 $$;
 grant execute on function tekil.name_by_reference(bigint, bigint[]) to tekil_engine;
 
--- Ties lines to the payments and refunds that the provider's or the acquirer's references name: a payment of the lines'
--- days first, then any.
+-- Ties lines to the refunds and payments that the provider's or the acquirer's references name: a refund first, then a
+-- payment of the lines' days, then any.
 create or replace function tekil.name_lines(provider bigint, line_ids bigint[]) returns void
     language plpgsql
     set search_path = pg_catalog
@@ -34,6 +34,13 @@ begin
            array_agg(l.line_id) filter (where l.kind in ('refund', 'refund_reversal', 'void'))
       into day_from, day_to, nameless, refunds
       from tekil.settlement_line l where l.line_id = any (line_ids);
+    if refunds is not null then
+        update tekil.settlement_line l
+           set refund_id = f.refund_id, payment_id = f.operation_id, named_by = 'modification'
+          from tekil.find_refunds(provider, refunds) f where l.line_id = f.line_id;
+        nameless := (select array_agg(l.line_id) from tekil.settlement_line l
+                      where l.line_id = any (nameless) and l.payment_id is null);
+    end if;
     for pass in case when day_from is null then 2 else 1 end .. 2 loop
         exit when nameless is null;
         update tekil.settlement_line l set payment_id = f.operation_id, named_by = f.named_by
@@ -46,17 +53,12 @@ begin
         perform tekil.name_dispute_lines(provider, nameless);
         perform tekil.name_by_match(provider, nameless);
     end if;
-    if refunds is not null then
-        update tekil.settlement_line l
-           set refund_id = f.refund_id, payment_id = f.operation_id, named_by = 'modification'
-          from tekil.find_refunds(provider, refunds) f where l.line_id = f.line_id;
-    end if;
 end
 $$;
 grant execute on function tekil.name_lines to tekil_engine;
 
 -- Which payments the provider's or the acquirer's references of these lines name. Null times: all payments, and then
--- only the provider's references count.
+-- only the provider's references count, and the acquirer's of money that was returned.
 create or replace function tekil.find_by_reference(provider_id bigint, line_ids bigint[], made_from timestamptz,
     made_to timestamptz) returns table (line_id bigint, operation_id uuid, named_by text)
     language sql stable
@@ -65,19 +67,22 @@ create or replace function tekil.find_by_reference(provider_id bigint, line_ids 
 as $$
     select * from tekil.find_among(line_ids, made_from, made_to, tekil.payments_with_references(
         provider_id, array(select distinct w.reference from tekil.line_references(line_ids) w
-                            where made_from is not null or w.named_by = 'provider'), made_from, made_to))
+                            where made_from is not null or w.named_by = 'provider'
+                               or w.ends_unknown and w.amount_minor < 0), made_from, made_to))
 $$;
 grant execute on function tekil.find_by_reference(bigint, bigint[], timestamptz, timestamptz) to tekil_engine;
 
 -- The references by which these lines, if they have no payment yet, may name one. An authorisation code, six
--- characters, names no payment whose outcome is not known: it would end it by chance.
+-- characters, names no payment whose outcome is not known: it would end it by chance. The amount is negative for every
+-- line that follows a charge, such as a refund or its reversal.
 create or replace function tekil.line_references(line_ids bigint[])
     returns table (line_id bigint, amount_minor bigint, currency text, event_at timestamptz, instalment smallint,
                    instalments smallint, named_by text, reference text, ends_unknown boolean)
     language sql stable
 begin atomic
-    select l.line_id, l.amount_minor, l.currency, l.event_at, l.instalment, l.instalments, r.named_by, r.reference,
-           r.ends_unknown
+    select l.line_id,
+           case when l.kind in ('refund_reversal', 'chargeback_reversal') then -l.amount_minor else l.amount_minor end,
+           l.currency, l.event_at, l.instalment, l.instalments, r.named_by, r.reference, r.ends_unknown
       from unnest(line_ids) as i (line_id)
      cross join lateral (select * from tekil.settlement_line x where x.line_id = i.line_id offset 0) l
      cross join lateral (values ('provider', l.provider_ref, true), ('provider', l.original_ref, true),
@@ -88,9 +93,9 @@ end;
 grant execute on function tekil.line_references to tekil_engine;
 
 -- A provider's payments that have one of these references, of those created between two times or, with null, of all.
--- No index has that column, so that finishing a payment stays cheap. A prepared charge has its reference as a key. A
--- few other references are looked up in the bloom indexes of the payments' history, and among the payments that may
--- have got one without a change of state. Many take one pass: over the payments of that time, or over the history.
+-- No index has a payment's own reference, so that finishing a payment stays cheap. A prepared charge has its reference
+-- as a key. A few other references are looked up in the bloom indexes of the payments' history, and among the payments
+-- that may have got one without a change of state. Many take one pass: over the payments of that time, or the history.
 create or replace function tekil.payments_with_references(provider bigint, refs text[], made_from timestamptz,
     made_to timestamptz) returns uuid[]
     language plpgsql stable
@@ -135,6 +140,12 @@ begin
                  where h.provider_reference = any (refs));
         end if;
     end if;
+    if exists (select from tekil.bank_reference) then
+        candidates := candidates || array(
+            select coalesce((select s.payment_id from tekil.payment_step s where s.operation_id = k.operation_id),
+                            k.operation_id)
+              from unnest(refs) r (reference) cross join lateral tekil.operations_known_as(r.reference) k);
+    end if;
     return array(select p.operation_id from (select distinct unnest(candidates)) c (id)
                   cross join lateral (select * from tekil.payment x where x.operation_id = c.id offset 0) p
                   where p.provider_id = provider);
@@ -142,8 +153,9 @@ end
 $$;
 grant execute on function tekil.payments_with_references to tekil_engine;
 
--- Which of these distinct payments the lines' references name. The acquirer's references come again after a while, so
--- there the money must be the same and both sides unique.
+-- Which of these distinct payments the lines' references name. The acquirer's references recur after a while, so there
+-- the money must be the same and both sides unique. A refund or chargeback may be partial and come much later, so it
+-- needs a reference as long as an RRN. An authorization code counts only if no other reference names a payment.
 create or replace function tekil.find_among(line_ids bigint[], made_from timestamptz, made_to timestamptz,
     payment_ids uuid[]) returns table (line_id bigint, operation_id uuid, named_by text)
     language sql stable
@@ -154,30 +166,46 @@ create or replace function tekil.find_among(line_ids bigint[], made_from timesta
 as $$
     with wanted as materialized (select * from tekil.line_references(line_ids)),
     candidates as materialized (
-        select p.* from unnest(payment_ids) i (id)
+        select p.*, n.* from unnest(payment_ids) i (id)
          cross join lateral (select x.operation_id, x.provider_reference, x.status, x.created_at, x.currency,
                                     coalesce(x.captured_minor, x.amount_minor) as money
                                from tekil.payment x where x.operation_id = i.id offset 0) p
+         cross join lateral (select p.provider_reference as reference, true as is_own, null::boolean as is_code
+                             union all
+                             select b.reference collate "default", false, b.is_authorization_code
+                               from tekil.bank_reference b where b.object_id = i.id offset 0) n
          where made_from is null or p.created_at between made_from and made_to),
     found as (
-        select w.line_id, w.named_by, p.operation_id,
+        select w.line_id, n.named_by, p.operation_id, w.amount_minor < 0 as follows_charge, w.ends_unknown,
+               bool_or(w.ends_unknown) over (partition by w.line_id) as has_more_than_code,
                -- Instalments of one charge share its reference.
-               count(*) over (partition by w.named_by, w.reference, p.operation_id, w.instalment) as lines
-          from wanted w join candidates p on p.provider_reference = w.reference
+               count(*) over (partition by n.named_by, w.reference, p.operation_id, w.instalment, w.amount_minor < 0)
+                   as lines
+          from wanted w
+          join candidates p on p.reference = w.reference and (p.is_own or p.is_code <> w.ends_unknown)
+         cross join lateral (select case when p.is_own then w.named_by else 'acquirer' end as named_by) n
          where (w.ends_unknown or p.status = 'Completed')
-           and (w.named_by = 'provider'
-                or made_from is not null and p.currency = w.currency
-                   and (w.ends_unknown or w.event_at is null
-                        or p.created_at between w.event_at - interval '1 day' and w.event_at + interval '1 day')
-                   and (p.money = w.amount_minor
-                        or w.instalments > 1 and abs(w.amount_minor - p.money / w.instalments) < w.instalments)))
+           and case when n.named_by = 'provider' then true
+                    when p.currency <> w.currency then false
+                    when w.amount_minor < 0 and w.ends_unknown and length(w.reference) >= 10
+                    then -w.amount_minor <= p.money
+                         and (w.event_at is null or p.created_at between w.event_at - interval '540 days'
+                                                                     and w.event_at + interval '1 day')
+                    else made_from is not null
+                         and (w.ends_unknown or w.event_at is null
+                              or p.created_at between w.event_at - interval '1 day' and w.event_at + interval '1 day')
+                         and (p.money = abs(w.amount_minor)
+                              or w.instalments > 1 and abs(w.amount_minor - p.money / w.instalments) < w.instalments)
+               end)
     select f.line_id, (array_agg(f.operation_id))[1], max(f.named_by)
-      from found f where f.named_by = 'provider' or f.lines = 1
+      from found f
+     where (f.named_by = 'provider' or f.follows_charge or f.lines = 1) and f.ends_unknown = f.has_more_than_code
      group by f.line_id having count(distinct f.operation_id) = 1
 $$;
 grant execute on function tekil.find_among to tekil_engine;
 
--- Which refunds the provider's references of these lines name.
+-- Which refunds the references of these lines name. One that may recur also needs the refund's money and time, and
+-- must not be the payment's own, which many banks repeat on each of its refunds.
 create or replace function tekil.find_refunds(provider_id bigint, line_ids bigint[])
     returns table (line_id bigint, refund_id uuid, operation_id uuid)
     language sql stable
@@ -188,13 +216,66 @@ as $$
     select l.line_id, (array_agg(r.refund_id))[1], (array_agg(r.operation_id))[1]
       from unnest(line_ids) as i (line_id)
      cross join lateral (select * from tekil.settlement_line x where x.line_id = i.line_id offset 0) l
-     cross join lateral (values (l.provider_ref), (l.other_refs ->> 'modification')) w (reference)
-     cross join lateral (select * from tekil.refund x where x.provider_reference = w.reference offset 0) r
-     where l.kind in ('refund', 'refund_reversal', 'void') and l.refund_id is null and w.reference <> ''
-       and r.provider_id = find_refunds.provider_id
+     cross join lateral (
+           select * from (values (l.provider_ref, true), (l.other_refs ->> 'modification', true),
+                                 (l.other_refs ->> 'rrn', false), (l.other_refs ->> 'arn', false)) x (reference, is_own)
+            where x.reference <> '' offset 0) w
+     cross join lateral (select * from tekil.operations_known_as(w.reference) offset 0) k
+     cross join lateral (select * from tekil.refund x where x.refund_id = k.operation_id offset 0) r
+     where l.kind in ('refund', 'refund_reversal', 'void') and l.refund_id is null
+       and r.provider_id = find_refunds.provider_id and k.known_by <> 'authorization_code'
+       and (w.is_own and k.known_by <> 'other_reference'
+            or (r.currency, r.amount_minor) = (l.currency, abs(l.amount_minor))
+               and r.operation_id = coalesce(l.payment_id, r.operation_id)
+               and (l.event_at is null
+                    or r.created_at between l.event_at - interval '30 days' and l.event_at + interval '1 day')
+               and not tekil.has_reference(r.operation_id, array[w.reference]))
      group by l.line_id having count(distinct r.refund_id) = 1
 $$;
 grant execute on function tekil.find_refunds(bigint, bigint[]) to tekil_engine;
+
+-- Whether the provider has given a payment or refund one of these references, as its own or as a further one.
+create or replace function tekil.has_reference(id uuid, refs text[]) returns boolean
+    language plpgsql stable
+    set search_path = pg_catalog
+    set enable_seqscan = off
+as $$
+begin
+    return exists (select from tekil.payment p where p.operation_id = id and p.provider_reference = any (refs))
+        or exists (select from tekil.refund r where r.refund_id = id and r.provider_reference = any (refs))
+        or exists (select from (select * from tekil.bank_reference x where x.object_id = id offset 0) b
+                    where b.reference = any (refs) and not b.is_authorization_code);
+end
+$$;
+grant execute on function tekil.has_reference to tekil_engine;
+
+-- Fills in the operation ids of lines that name an operation of this provider by its order number. The arrays have an
+-- element for each line.
+create or replace function tekil.resolve_order_numbers(provider bigint, inout operation_ids uuid[],
+    inout operation_refs text[], merchant_refs text[], provider_refs text[], original_refs text[])
+    language plpgsql stable
+    set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
+as $$
+begin
+    if not exists (select from tekil.provider v where v.provider_id = provider and v.kind = 'generic')
+       or not exists (select from unnest(operation_refs || merchant_refs || provider_refs || original_refs) r (text)
+                       where length(r.text) = 20) then
+        return;
+    end if;
+    select array_agg(coalesce(n.operation_id, g.id) order by g.place),
+           array_agg(coalesce(n.operation_id::text, g.own) order by g.place)
+      into operation_ids, operation_refs
+      from unnest(operation_ids, operation_refs, merchant_refs, provider_refs, original_refs)
+           with ordinality as g (id, own, merchant, provider_ref, original, place)
+      left join lateral (
+           select o.operation_id from (values (g.own), (g.merchant), (g.provider_ref), (g.original)) w (number)
+            cross join lateral tekil.operation_of_order(w.number) o
+            where g.id is null and length(w.number) = 20 and o.provider_id = provider limit 1) n on true;
+end
+$$;
+grant execute on function tekil.resolve_order_numbers to tekil_engine;
 
 -- The payment that a merchant's reference means, of perhaps several tries for one order; no row where two fit equally.
 -- Best is the one whose provider reference the line has; then one that is not yet known by any, with the same money; then
