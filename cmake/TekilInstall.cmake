@@ -23,6 +23,7 @@ install(DIRECTORY docs TYPE DOC)
 # The example shop imports the Python client from here.
 install(DIRECTORY packaging/clients/python/tekil DESTINATION "${CMAKE_INSTALL_DOCDIR}/packaging/clients/python"
   PATTERN __pycache__ EXCLUDE PATTERN py.typed EXCLUDE)
+install(FILES packaging/clients/LICENSE DESTINATION "${CMAKE_INSTALL_DOCDIR}/packaging/clients")
 install(DIRECTORY resources/help resources/settlement DESTINATION "${CMAKE_INSTALL_DOCDIR}/resources" PATTERN schema27 EXCLUDE)
 foreach(folder app/bank app/bench core/providers core/reconciliation/readers sql sql/routines/reconciliation/payouts
     sql/routines/reconciliation/files)

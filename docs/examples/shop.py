@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A one-product shop: it creates a checkout, and takes its result only from Tekil. See docs/first-payment.md."""
 import os
 import sys
