@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <memory>
 #include <set>
 
@@ -19,6 +20,69 @@ using namespace tekil::test;
 namespace {
 
 using Complaints = std::vector<std::string>;
+using States = std::set<std::string>;
+
+// The statuses, or problem types, with which a member has a value.
+struct MemberRule {
+    std::string_view schema;
+    std::string_view member;
+    States may;
+    States must = {};
+    bool explainsRefusal = false; // also on the unchanged payment of a refused capture or cancellation
+
+    bool allows(const JsonValue& object, const std::string& state, bool isRefusal) const
+    {
+        if (object.at(member).isNull())
+            return !must.contains(state);
+        return may.contains(state) || must.contains(state) || (explainsRefusal && isRefusal);
+    }
+};
+
+const States kUnchanged{"AwaitingCustomer", "Authorized", "Completed", "Unknown"};
+const std::string kDuplicate = "/problems/duplicate-operation";
+const std::vector<MemberRule> kMemberRules{
+    {"Payment", "completedAt", {}, {"Completed", "Failed", "Canceled"}},
+    {"Payment", "refundedAmount", {"Completed"}},
+    {"Payment", "chargedAmount", {"Completed"}},
+    {"Payment", "paymentMethod", {"Completed"}},
+    {"Payment", "fee", {"Completed"}},
+    {"Payment", "feeCurrency", {"Completed"}},
+    {"Payment", "instalments", {"Completed"}},
+    {"Payment", "surcharge", {"Completed"}},
+    {"Payment", "authorizedUntil", {"Processing", "Unknown", "Completed", "Canceled"}, {"Authorized"}},
+    {"Payment", "correction", {"Completed", "Failed", "Canceled"}},
+    {"Payment", "declineCode", {"Failed"}, {}, true},
+    {"Payment", "failureCode", {"Failed"}, {}, true},
+    {"Payment", "providerError", {"Failed"}, {}, true},
+    {"Payment", "retry", {"Failed"}, {}, true},
+    {"Payment", "lastDeclineCode", {"Processing", "Unknown", "AwaitingCustomer", "Failed", "Canceled"}, {}, true},
+    {"Payment", "redirectUrl", {"Processing", "Unknown", "AwaitingCustomer"}, {}, true},
+    {"Payment", "expiresAt", {"Processing", "Unknown", "AwaitingCustomer"}, {}, true},
+    {"Payment", "pendingReason", {"Processing", "Unknown"}},
+    {"Payment", "cancellationReason", {}, {"Canceled"}},
+    {"Refund", "completedAt", {}, {"Completed", "Failed"}},
+    {"Refund", "correction", {"Completed", "Failed"}},
+    {"Refund", "reversedAt", {"Completed"}},
+    {"Refund", "declineCode", {"Failed"}},
+    {"Refund", "failureCode", {"Failed"}},
+    {"Refund", "providerError", {"Failed"}},
+    {"Refund", "retry", {"Failed"}},
+    {"Refund", "pendingReason", {"Processing", "Unknown"}},
+    {"Problem", "operationId", {}, {kDuplicate}},
+    {"Problem", "location", {}, {kDuplicate, "/problems/key-expired"}},
+    {"Problem", "existingAmount", {kDuplicate}},
+    {"Problem", "existingCurrency", {kDuplicate}},
+    {"Problem", "amountDiffers", {kDuplicate}}};
+
+const std::map<std::string, States> kEventStatuses{
+    {"payment.completed", {"Completed"}},   {"payment.failed", {"Failed"}},
+    {"payment.authorized", {"Authorized"}}, {"payment.canceled", {"Canceled"}},
+    {"payment.capture_failed", kUnchanged}, {"payment.cancellation_failed", kUnchanged}};
+
+std::string capitalized(const std::string& word)
+{
+    return QByteArray::fromStdString(word.substr(0, 1)).toUpper().toStdString() + word.substr(1);
+}
 
 // Checks values by the part of JSON Schema that the description uses. A keyword that it does not know is a complaint:
 // nothing of the description goes unread.
@@ -44,10 +108,13 @@ public:
         return resolve(found);
     }
 
-    Complaints check(const JsonValue& value, const JsonValue& reference, const std::string& where) const
+    // isRefusal: the value reports a refused capture or cancellation.
+    Complaints check(const JsonValue& value, const JsonValue& reference, const std::string& where,
+                     bool isRefusal = false) const
     {
+        isRefusal = isRefusal || value.at("type").text.ends_with("_failed");
         const JsonValue& schema = *resolve(&reference);
-        Complaints out;
+        Complaints out = checkDependentMembers(value, reference.at("$ref").text, where, isRefusal);
         for (const JsonMember& rule : schema.members)
             if (const std::string fault = breach(value, schema, rule); !fault.empty())
                 out.emplace_back(where).append(": ").append(fault);
@@ -60,7 +127,7 @@ public:
             std::string inside = where;
             inside.append(".").append(member.name);
             if (property != nullptr)
-                for (std::string& complaint : check(member.value, *property, inside))
+                for (std::string& complaint : check(member.value, *property, inside, isRefusal))
                     out.push_back(std::move(complaint));
             else if (schema.find("properties") != nullptr) // also in an open schema
                 out.push_back(inside.append(" is not described"));
@@ -69,6 +136,40 @@ public:
     }
 
 private:
+    // The rules that a flat schema states only in its descriptions.
+    Complaints checkDependentMembers(const JsonValue& value, std::string_view reference, const std::string& where,
+                                     bool isRefusal) const
+    {
+        const std::string_view name = reference.substr(reference.rfind('/') + 1);
+        const auto checkAs = [&](const JsonValue& part, const std::string& schema) {
+            return check(part, parseJson(R"({"$ref":"#/components/schemas/)" + schema + "\"}").value(), where);
+        };
+        if (name == "Event") {
+            const std::string& type = value.at("type").text;
+            const std::string family = type.substr(0, type.find('.'));
+            return checkAs(value, (family == "webhook" ? "Test" : capitalized(family)) + "Event");
+        }
+        if (name == "Operation") {
+            const std::string& kind = value.at("kind").text;
+            if (kind == "account" && value.at("data").isNull())
+                return {};
+            return checkAs(value.at("data"),
+                           kind == "capture" || kind == "cancellation" ? "Payment" : capitalized(kind));
+        }
+        Complaints out;
+        if (name == "PaymentEvent") {
+            const auto statuses = kEventStatuses.find(value.at("type").text);
+            if (statuses != kEventStatuses.end() && !statuses->second.contains(value.at("data").at("status").text))
+                out.push_back(where + ": the payment's status does not fit " + statuses->first);
+        }
+        const std::string& state = value.at(name == "Problem" ? "type" : "status").text;
+        for (const MemberRule& rule : kMemberRules)
+            if (rule.schema == name && !rule.allows(value, state, isRefusal))
+                out.push_back(
+                    std::string(where).append(": ").append(rule.member).append(" does not fit ").append(state));
+        return out;
+    }
+
     static bool isOfType(const JsonValue& value, std::string_view type)
     {
         switch (value.kind) {
@@ -88,7 +189,7 @@ private:
     std::string breach(const JsonValue& value, const JsonValue& schema, const JsonMember& rule) const
     {
         const JsonValue& wanted = rule.value;
-        if (rule.name == "type") {
+        if (rule.name == "type" || rule.name == "x-types") {
             const bool fits = wanted.isString()
                                   ? isOfType(value, wanted.text)
                                   : std::any_of(wanted.items.begin(), wanted.items.end(),
@@ -97,13 +198,11 @@ private:
         }
         if (rule.name == "const")
             return isSame(value, wanted) ? "" : "is not " + wanted.text + " but " + value.text;
-        if (rule.name == "enum")
+        if (rule.name == "enum" || rule.name == "x-extensible-enum")
             return std::any_of(wanted.items.begin(), wanted.items.end(),
                                [&](const JsonValue& one) { return isSame(value, one); })
                        ? ""
                        : value.text + " is none of the described values";
-        if (rule.name == "oneOf")
-            return oneOf(value, wanted);
         if (rule.name == "required") {
             for (const JsonValue& name : wanted.items)
                 if (value.find(name.text) == nullptr)
@@ -117,7 +216,7 @@ private:
                        ? ""
                        : value.text + " does not match " + wanted.text;
         if (rule.name == "format")
-            return isOfFormat(value.text, wanted.text) ? "" : value.text + " is no " + wanted.text;
+            return value.isNull() || isOfFormat(value.text, wanted.text) ? "" : value.text + " is no " + wanted.text;
         if (rule.name == "minLength")
             return value.text.size() >= std::stoul(wanted.text) ? "" : "is too short";
         if (rule.name == "maxLength")
@@ -134,18 +233,6 @@ private:
                        : "";
         return rule.name == "description" || rule.name == "items" ? ""
                                                                   : "its schema has an unknown keyword " + rule.name;
-    }
-
-    std::string oneOf(const JsonValue& value, const JsonValue& schemas) const
-    {
-        int fitting = 0;
-        std::string faults;
-        for (const JsonValue& schema : schemas.items) {
-            const Complaints found = check(value, schema, "");
-            fitting += found.empty() ? 1 : 0;
-            faults += found.empty() ? "" : " | " + found.front();
-        }
-        return fitting == 1 ? "" : "fits " + std::to_string(fitting) + " of the described forms" + faults;
     }
 
     static bool isOfFormat(const std::string& text, const std::string& format)
@@ -502,8 +589,15 @@ Complaints OpenApiTest::complaintsOf(const Exchange& exchange) const
     const auto body = parseJson(reply.body);
     if (!body)
         return {"the body is no JSON"};
-    for (const std::string& complaint : walker.check(*body, *media->find("schema"), "body"))
+    const bool isRefusal = reply.status == 402
+                           && (exchange.path.ends_with("/capture") || exchange.path.ends_with("/cancel"));
+    for (const std::string& complaint : walker.check(*body, *media->find("schema"), "body", isRefusal))
         out.push_back(complaint);
+    // A response's description names its problem types, and that of a write names its object's statuses.
+    const std::string state = reply.problem().empty() ? body->at("status").text : reply.problem();
+    const bool isNamed = described.at("description").text.find("`" + state + "`") != std::string::npos;
+    if (!isNamed && !state.empty() && (exchange.method == "post" || !reply.problem().empty()))
+        out.push_back("the response's description does not name " + state);
     return out;
 }
 
@@ -544,9 +638,9 @@ void OpenApiTest::everyDescribedProblemWasMet()
 {
     std::set<std::string> described, met{"outgoing-paused",      "request-timeout",      "internal", "overloaded",
                                          "database-unavailable", "provider-unavailable", "draining"};
-    for (const JsonMember& schema : m_document.find("components")->find("schemas")->members)
-        if (schema.name.ends_with("Problem"))
-            described.insert(schema.value.find("properties")->find("type")->find("const")->text.substr(10));
+    const JsonValue& problem = m_document.at("components").at("schemas").at("Problem");
+    for (const JsonValue& type : problem.at("properties").at("type").at("x-extensible-enum").items)
+        described.insert(type.text.substr(10));
     for (const Exchange& exchange : m_exchanges)
         if (!exchange.reply.problem().empty())
             met.insert(exchange.reply.problem());
@@ -582,6 +676,14 @@ void OpenApiTest::theWalkerSeesWhatIsNotDescribed()
     QVERIFY(complains(paid, "\"Completed\"", "\"Failed\""));
     QVERIFY(complains(paid, "\"10.00\"", "10.00"));
     QVERIFY(complains(paid, "\"TRY\"", "\"try\""));
+    QVERIFY(complains(paid, "\"status\"", R"("declineCode":"x","status")"));
+    const auto named = [this](std::string_view name) { return *std::ranges::find(m_exchanges, name, &Exchange::name); };
+    QVERIFY(complains(named("authorized, by id"), "\"Authorized\"", "\"Completed\""));
+    QVERIFY(complains(named("invoice as a number"), "\"invoiceId\":7", "\"invoiceId\":true"));
+    QVERIFY(complains(named("no key"), "key-missing", "rate-limited"));
+    QVERIFY(complains(named("operation t1"), "\"transfer\"", "\"refund\""));
+    QVERIFY(complains(named("/events"), "payment.completed", "payment.failed"));
+    QVERIFY(complains(named("/events"), "payment.completed", "refund.completed"));
     Exchange other = paid;
     other.reply.status = 200;
     QVERIFY(!complaintsOf(other).empty());

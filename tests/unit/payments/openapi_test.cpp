@@ -31,6 +31,25 @@ std::string bodyOf(const std::map<std::string, std::string>& members)
     return json.take();
 }
 
+std::set<std::string> textsOf(const JsonValue& array)
+{
+    std::set<std::string> texts;
+    for (const JsonValue& item : array.items)
+        texts.insert(item.text);
+    return texts;
+}
+
+void forEachMember(const JsonValue& value, const std::string& path, const auto& visit)
+{
+    for (const JsonValue& item : value.items)
+        forEachMember(item, path, visit);
+    for (const JsonMember& member : value.members) {
+        const std::string inside = path + "/" + member.name;
+        visit(member, value, inside);
+        forEachMember(member.value, inside, visit);
+    }
+}
+
 } // namespace
 
 class OpenApiTest : public QObject {
@@ -46,6 +65,8 @@ private Q_SLOTS:
     }
     void itDescribesExactlyTheRouteTable();
     void everyProblemStandsInItAsTheTableHasIt();
+    void noSchemaIsAChoiceOfTypes();
+    void everyRequestMemberSurvivesAGeneratedClient();
     void itKnowsTheMembersOfAPayment();
     void itKnowsTheMembersOfARefund();
     void itKnowsTheLongestTexts();
@@ -68,6 +89,7 @@ private:
 
 void OpenApiTest::itIsOfThisVersion()
 {
+    QCOMPARE(at({"info", "license", "identifier"}).text, std::string("MIT"));
     QCOMPARE(at({"openapi"}).text, std::string("3.1.0"));
     QCOMPARE(at({"info", "version"}).text, std::string(TEKIL_VERSION));
 }
@@ -97,21 +119,60 @@ void OpenApiTest::itDescribesExactlyTheRouteTable()
 
 void OpenApiTest::everyProblemStandsInItAsTheTableHasIt()
 {
-    std::set<std::string> described;
-    for (const JsonMember& schema : at({"components", "schemas"}).members) {
-        if (!schema.name.ends_with("Problem"))
+    const JsonValue& problem = at({"components", "schemas", "Problem"});
+    std::string table;
+    std::set<std::string> types, advice;
+    for (const http::ProblemRow& row : http::problemTable()) {
+        if (row.type == http::ProblemType::InsufficientFunds) // the response is the Failed payment instead
             continue;
-        const JsonValue& properties = *schema.value.find("properties");
-        const auto value = [&properties](const char* name) { return properties.find(name)->find("const")->text; };
-        described.insert(value("type") + " " + value("status") + " " + value("retry") + " " + value("title"));
+        const std::string type = "/problems/" + std::string(row.name), retry(nameOf(row.retry));
+        table.append("\n| ").append(type).append(" | ").append(std::to_string(row.status)).append(" | ").append(retry);
+        table.append(" | ").append(row.title).append(" |");
+        types.insert(type);
+        advice.insert(retry);
     }
-    std::set<std::string> known;
-    for (const http::ProblemRow& row : http::problemTable())
-        // Too little money is a payment's own end, told as such, and no problem.
-        if (row.type != http::ProblemType::InsufficientFunds)
-            known.insert("/problems/" + std::string(row.name) + " " + std::to_string(row.status) + " "
-                         + std::string(nameOf(row.retry)) + " " + std::string(row.title));
-    QVERIFY(described == known);
+    const std::string& text = problem.at("description").text;
+    QCOMPARE(text.substr(text.find("\n| /problems/")), table);
+    QVERIFY(textsOf(problem.at("properties").at("type").at("x-extensible-enum")) == types);
+    QVERIFY(textsOf(problem.at("properties").at("retry").at("x-extensible-enum")) == advice);
+}
+
+// Generators for C# and Java turn a choice of types into an empty class, or into the wrong type.
+void OpenApiTest::noSchemaIsAChoiceOfTypes()
+{
+    std::string faults;
+    forEachMember(
+        m_document, "", [&faults](const JsonMember& member, const JsonValue& parent, const std::string& path) {
+            const bool isChoice = member.name == "oneOf" || member.name == "anyOf" || member.name == "allOf";
+            std::set<std::string> types = member.name == "type" ? textsOf(member.value) : std::set<std::string>();
+            types.erase("null");
+            const bool isUntyped = (member.name == "enum" || member.name == "const") && parent.find("type") == nullptr;
+            if (isChoice || types.size() > 1 || isUntyped)
+                faults.append(path).append("\n");
+        });
+    QCOMPARE(faults, std::string());
+}
+
+// A generated client rounds a number, and sends 0 or false for an unset member that cannot be null.
+void OpenApiTest::everyRequestMemberSurvivesAGeneratedClient()
+{
+    int amounts = 0;
+    for (const auto& [name, schema] : at({"components", "schemas"}).members) {
+        if (!schema.at("additionalProperties").isBool()) // only requests are closed
+            continue;
+        for (const auto& [member, property] : schema.at("properties").members) {
+            const std::string where = std::string(name).append(".").append(member), type = property.at("type").text;
+            if (member == "amount" || member == "price" || member == "invoiceId") {
+                QVERIFY2(type == "string", where.c_str());
+                ++amounts;
+            }
+            const bool hasZeroValue = type == "integer" || type == "boolean"
+                                      || (type == "string" && property.find("enum") != nullptr);
+            QVERIFY2(type != "number", where.c_str());
+            QVERIFY2(!hasZeroValue || textsOf(schema.at("required")).contains(member), where.c_str());
+        }
+    }
+    QCOMPARE(amounts, 7);
 }
 
 void OpenApiTest::itKnowsTheMembersOfAPayment()
@@ -159,9 +220,7 @@ void OpenApiTest::itKnowsTheLongestTexts()
 {
     int limits = 0;
     for (const JsonMember& member : payment().find("properties")->members) {
-        const JsonValue* longest = member.name == "invoiceId"
-                                       ? at({"components", "schemas", "InvoiceId", "oneOf"}).items[1].find("maxLength")
-                                       : member.value.find("maxLength");
+        const JsonValue* longest = member.value.find("maxLength");
         if (longest == nullptr)
             continue;
         std::size_t length = 0;
