@@ -1,7 +1,10 @@
 """The same scenarios for both packaged clients. tests/client/run installs them and starts this."""
+import asyncio
 import base64
 import contextlib
 import hmac
+import importlib.metadata
+import inspect
 import json
 import os
 import subprocess
@@ -12,6 +15,7 @@ import unittest
 import uuid
 from collections import Counter
 from decimal import Decimal
+from unittest import mock
 
 import tekil
 from harness import PATIENCE_SECONDS, Process, Request, Response, Server, Site, send, until
@@ -52,6 +56,9 @@ def json_response(status, body, headers={}):
 
 def problem(status, name, headers={}):
     return json_response(status, {"type": f"/problems/{name}", "status": status, "retry": "same-key"}, headers)
+
+
+OUTAGE = problem(503, "provider-unavailable", {"Retry-After": "3600"})
 
 
 def drop(request):
@@ -259,6 +266,54 @@ class Scenarios:
         self.assertEqual(self.expect("succeeded", "refundAll", new(), call[2])["amount"], "60.00")
         self.expect("rejected", "refundAll", new(), call[2])
 
+    def test_every_call_to_a_disabled_provider_is_rejected_and_keeps_its_key(self):
+        with self.every_kind() as (calls, outcomes):
+            site.tekild("admin provider disable --name bank")
+            try:
+                for call in *calls[:3], calls[7]:
+                    self.assertEqual(self.expect("rejected", *call, wait=30)["type"], "/problems/provider-unavailable")
+            finally:
+                site.tekild("admin provider enable --name bank")
+            for call, outcome in zip(calls, outcomes):
+                self.play(OUTAGE)
+                self.expect("rejected", *call)
+                self.expect(outcome, *call)
+
+    def test_only_a_provider_outage_among_the_server_errors_is_rejected(self):
+        for name in "overloaded", "database-unavailable", "draining", "outgoing-paused", "of-a-later-release":
+            self.play(problem(503, name))
+            self.expect("pending", "pay", new(), card(), wait=0)
+
+    def test_an_outage_is_retried_before_it_is_rejected(self):
+        self.play(problem(503, "provider-unavailable"))
+        self.paid()
+        self.play(problem(503, "provider-unavailable"), problem(429, "rate-limited"), OUTAGE)
+        self.expect("rejected", "pay", new(), card())
+        self.play(problem(503, "provider-unavailable"))
+        self.expect("rejected", "pay", new(), card("0"))
+
+    def test_an_outage_is_pending_if_any_send_may_have_used_the_key(self):
+        unused = json_response(200, {"operations": []})
+        accepted = json_response(202, {"operationId": new(), "status": "Processing"})
+        for earlier in ([None], [Response(503)], [problem(500, "internal")], [problem(503, "overloaded")],
+                        [problem(503, "database-unavailable")], [problem(503, "outgoing-paused")], [accepted, unused],
+                        *([problem(409, name), unused] for name in ("key-in-flight", "key-expired")),
+                        [problem(422, "payload-mismatch"), unused]):
+            call = "pay", new(), card()
+            self.play(*earlier, OUTAGE)
+            self.expect("pending", *call)
+            self.play(OUTAGE)
+            self.expect("pending", *call)  # the client remembers its earlier call
+            self.play()
+            self.expect("succeeded", *call)
+
+    def test_an_outage_is_pending_unless_the_lookup_shows_an_unused_key(self):
+        for lookup in None, problem(404, "not-found"), problem(503, "database-unavailable"), json_response(200, {}):
+            self.play(OUTAGE, lookup)
+            self.expect("pending", "pay", new(), card())
+        self.play(lambda request: site.forward(request) and OUTAGE)  # a proxy that tried two engines
+        self.expect("pending", "pay", new(), card())
+
     def test_a_refusal_is_not_final_while_an_earlier_send_can_arrive(self):
         def deliver_first(request):
             site.forward(self.proxy.requests[0])
@@ -429,9 +484,103 @@ class Python(Scenarios, unittest.TestCase):
     def program(name):
         return sys.executable, "-S", f"{name}.py"
 
+    def client(self, kind=tekil.Tekil, wait=PATIENCE_SECONDS):
+        client = kind(self.proxy.url, self.api_key, wait_seconds=wait, timeout_seconds=PATIENCE_SECONDS)
+        self.addCleanup(self.proxy.hang_up)
+        return client
+
+    def test_every_amount_can_be_a_decimal(self):
+        client, amount = self.client(), Decimal("19.99")
+        paid = client.pay(new(), card(Decimal("1E+2"))).data
+        self.assertEqual(paid["amount"], "100.00")
+        self.assertEqual(client.capture(new(), self.held(), {"amount": amount}).data["chargedAmount"], "19.99")
+        for result in (client.refund(new(), paid["operationId"], {"amount": amount}),
+                       client.withdraw(new(), withdrawal(amount)),
+                       client.transfer(new(), self.transfer_request(amount))):
+            self.assertEqual((type(result), result.data["amount"]), (tekil.Succeeded, "19.99"))
+        self.play()
+        client.pay(new(), money(amount, invoiceId=1, checkout=CHECKOUT | {"items": [{"name": "Mug", "price": amount}]}))
+        self.assertIn(b'"price": "19.99"', self.proxy.requests[0].body)
+        self.assertRaises(ValueError, client.pay, new(), card(Decimal("NaN")))
+        self.assertRaises(TypeError, client.pay, new(), card(object()))
+
+    def test_a_connection_is_kept_until_it_is_closed_or_the_process_forks(self):
+        self.proxy.mode, client = "keep-alive", self.client(wait=0)
+        for connections, end in enumerate((self.proxy.hang_up, client.close, lambda: None), 1):
+            for _ in range(3):
+                self.assertIsInstance(client.open_wallet(new(), {"currency": "TRY"}), tekil.Succeeded)
+            self.assertEqual(len(self.proxy.peers), connections)
+            end()
+        with mock.patch("os.getpid", return_value=0):
+            client.find(new())
+        self.assertEqual(len(self.proxy.peers), 4)
+
+    def test_a_kept_connection_that_breaks_may_have_delivered_the_write(self):
+        self.proxy.mode, client = "keep-alive", self.client()
+        for refusal in OUTAGE, problem(400, "request-invalid"):
+            self.play(site.forward, None, refusal, then=lambda r: OUTAGE if r.method == "POST" else site.forward(r))
+            client.find(new())
+            self.assertIsInstance(client.pay(new(), card()), tekil.Pending)
+
+    def test_a_read_survives_a_kept_connection_that_breaks(self):
+        self.proxy.mode, client = "keep-alive", self.client(wait=0)
+        self.play(site.forward, None)
+        self.assertEqual([client.find(new()), client.find(new())], [None, None])
+
+    def test_an_outage_is_pending_while_another_thread_sends_the_key(self):
+        client, call, results = self.client(), (new(), card()), []
+        self.play(lambda request: results.append(client.pay(*call)) or site.forward(request), OUTAGE)
+        results.append(client.pay(*call))
+        self.assertEqual([type(result) for result in results], [tekil.Pending, tekil.Succeeded])
+
+    def test_async_calls_run_side_by_side(self):
+        async def pay_all():
+            async with self.client(tekil.AsyncTekil) as client:
+                return await asyncio.gather(*(client.pay(new(), card()) for _ in range(together.parties)))
+
+        together = threading.Barrier(40, timeout=PATIENCE_SECONDS)  # more than asyncio's own executor runs
+        self.play(*together.parties * [lambda request: together.wait() >= 0 and site.forward(request)])
+        self.assertEqual({type(result) for result in asyncio.run(pay_all())}, {tekil.Succeeded})
+        self.assertFalse(together.broken)
+
+    def test_a_canceled_async_call_is_not_sent_again(self):
+        async def cancel():
+            async with self.client(tekil.AsyncTekil) as client:
+                call = asyncio.create_task(client.pay(new(), card()))
+                await asyncio.to_thread(until, lambda: self.proxy.requests)
+                call.cancel()
+                await asyncio.wait([call])
+                canceled.set()
+
+        canceled = threading.Event()
+        self.play(lambda _: canceled.wait(PATIENCE_SECONDS) and None)
+        asyncio.run(cancel())
+        self.assertEqual(len(self.proxy.requests), 1)
+
+    def test_both_forms_have_the_same_calls(self):
+        def calls(kind):
+            return {name: inspect.signature(call).parameters for name, call in vars(kind).items() if name[0] != "_"}
+
+        self.assertEqual(calls(tekil.AsyncTekil), calls(tekil.Tekil))
+
+    def test_a_parsed_or_decoded_webhook_body_is_named(self):
+        for body in "{}", {}, [], None:
+            self.assertRaisesRegex(TypeError, "Pass the raw body", tekil.verify_webhook, "whsec_AAAA", {}, body)
+
+    def test_the_package_is_under_the_mit_licence(self):
+        package = importlib.metadata.distribution("tekil")
+        self.assertEqual(package.metadata["License"], "MIT")
+        self.assertRegex(next(file for file in package.files if file.name == "LICENSE").read_text(), "^MIT License")
+
     def test_no_result_has_a_truth_value(self):
         for result in tekil.PaymentResult.__args__:
             self.assertRaises(TypeError, bool, result(*result.__match_args__))
+
+
+class AsyncPython(Scenarios, unittest.TestCase):
+    @staticmethod
+    def program(name):
+        return sys.executable, "-S", *(["driver.py", "--async"] if name == "driver" else [f"{name}.py"])
 
 
 class TypeScript(Scenarios, unittest.TestCase):

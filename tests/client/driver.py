@@ -1,4 +1,9 @@
-"""Makes one call of the Python client for each line of JSON, and prints its result as driver.ts does."""
+"""Makes one call of the Python client for each line of JSON, and prints its result as driver.ts does.
+
+With --async it uses AsyncTekil. Calls with the same settings share a client.
+"""
+import asyncio
+import functools
 import json
 import re
 import sys
@@ -6,11 +11,22 @@ import sys
 import tekil
 
 
+@functools.cache
+def client_of(url, api_key, waitSeconds, timeoutSeconds):
+    kind = tekil.AsyncTekil if "--async" in sys.argv else tekil.Tekil
+    return kind(url, api_key, wait_seconds=waitSeconds, timeout_seconds=timeoutSeconds)
+
+
+async def complete(result):
+    return [item async for item in result] if hasattr(result, "__aiter__") else await result
+
+
 def call(url, api_key, options, name, arguments):
     if name == "verifyWebhook":
         return tekil.verify_webhook(*arguments[:2], arguments[2].encode())
-    client = tekil.Tekil(url, api_key, wait_seconds=options["waitSeconds"], timeout_seconds=options["timeoutSeconds"])
-    result = getattr(client, re.sub("([A-Z])", r"_\1", name).lower())(*arguments)
+    result = getattr(client_of(url, api_key, **options), re.sub("([A-Z])", r"_\1", name).lower())(*arguments)
+    if "--async" in sys.argv:
+        result = asyncio.run(complete(result))
     if isinstance(result, tekil.PaymentResult):
         outcome = type(result).__name__
         fields = {field.replace("_url", "Url"): value for field, value in vars(result).items()}

@@ -2,12 +2,15 @@
 import { createInterface } from 'node:readline';
 import { InvalidWebhook, Tekil, TekilError, verifyWebhook, type Options } from 'tekil';
 
+/** Calls with the same settings share a client. */
+const clients: Record<string, Tekil> = {};
+
 async function call([url, apiKey, options, name, args]: [string, string, Options, keyof Tekil | 'verifyWebhook', any[]]) {
   if (name === 'verifyWebhook') {
     const event = verifyWebhook(args[0], args[1], Buffer.from(args[2]));
     return { ...event, ...verifyWebhook(args[0], new Headers(args[1]), args[2]) };
   }
-  const client = new Tekil(url, apiKey, options);
+  const client = (clients[JSON.stringify([url, apiKey, options])] ??= new Tekil(url, apiKey, options));
   const result = Reflect.apply(client[name], client, args);
   if (name !== 'list' && name !== 'events') return result;
   const items = [];

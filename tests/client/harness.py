@@ -3,6 +3,7 @@ import contextlib
 import json
 import os
 import select
+import socket
 import ssl
 import subprocess
 import tempfile
@@ -56,14 +57,22 @@ class Process(subprocess.Popen):
 
 
 class Handler(BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+
+    def setup(self):
+        super().setup()
+        self.server.sockets.append(self.connection)
+
     def do_GET(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         request = Request(self.command, self.path, body or None, {k.title(): v for k, v in self.headers.items()})
         self.server.requests.append(request)
+        self.server.peers.add(self.client_address)
+        self.close_connection = True
         if response := self.server.respond(request):
             with contextlib.suppress(ConnectionError):
                 self.send_response_only(response.status)
-                headers = {"Content-Length": len(response.body), **response.headers, "Connection": "close"}
+                headers = {"Content-Length": len(response.body), **response.headers, "Connection": self.server.mode}
                 for name, value in headers.items():
                     self.send_header(name, value)
                 self.end_headers()
@@ -75,16 +84,23 @@ class Handler(BaseHTTPRequestHandler):
 class Server(ThreadingHTTPServer):
     """Records each request and passes it to `respond`. If that returns None, the connection is just closed."""
     request_queue_size = 64
+    mode = "close"  # or "keep-alive"
 
     def __init__(self, respond, certificate=None):
         super().__init__(("127.0.0.1", 0), Handler)
         self.respond, self.requests, self.url = respond, [], f"http://127.0.0.1:{self.server_port}"
+        self.peers, self.sockets = set(), []
         if certificate:
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             context.load_cert_chain(certificate)
             self.socket = context.wrap_socket(self.socket, server_side=True)
             self.url = self.url.replace("http", "https")
         threading.Thread(target=self.serve_forever, args=(0.01,)).start()
+
+    def hang_up(self):
+        for connection in self.sockets:
+            with contextlib.suppress(OSError):
+                connection.shutdown(socket.SHUT_RDWR)
 
     def __exit__(self, *error):
         self.shutdown()
@@ -137,8 +153,8 @@ class Site(contextlib.ExitStack):
         return json.loads(done.stdout.splitlines()[-1])
 
     def sql(self, statement):
-        socket = self.tekild("workspace status")["socketDirectory"]
-        subprocess.run(["psql", "-Xq", "-h", socket, "-U", "tekil_owner", "-d", "tekil", "-c", statement],
+        directory = self.tekild("workspace status")["socketDirectory"]
+        subprocess.run(["psql", "-Xq", "-h", directory, "-U", "tekil_owner", "-d", "tekil", "-c", statement],
                        check=True, stdout=subprocess.DEVNULL)
 
     def bank(self, path, body=None):

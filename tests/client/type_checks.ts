@@ -1,6 +1,6 @@
 // Only compiled: mistakes that the TypeScript client's types must refuse.
 import type { IncomingMessage } from 'node:http';
-import { verifyWebhook, type Tekil } from 'tekil';
+import { statusOf, verifyWebhook, type Tekil, type TekilEvent } from 'tekil';
 
 export async function results(client: Tekil) {
   const result = await client.refund('key', 'id', { amount: '1.00' });
@@ -28,4 +28,32 @@ export async function reads(client: Tekil, request: IncomingMessage, id: string)
   // @ts-expect-error: not every event has a refund
   event.data.refundId satisfies string;
   if (event.type === 'refund.completed') event.data.refundId satisfies string;
+}
+
+export async function precision(client: Tekil, event: TekilEvent) {
+  const result = await client.pay('key', { invoiceId: '1', amount: '1.00', currency: 'TRY' });
+  if (result.outcome === 'succeeded') {
+    result.data.providerReference satisfies string | null;
+    // @ts-expect-error: a status is capitalized
+    result.data.status === 'completed';
+    // @ts-expect-error: also after a correction
+    statusOf(result.data) === 'completed';
+    // @ts-expect-error: a misspelled member
+    result.data.operationID;
+    // @ts-expect-error: a refund's member
+    result.data.refundId;
+  }
+  // @ts-expect-error: a misspelled member
+  if (result.outcome === 'conflict') result.existing.operationID;
+  // @ts-expect-error: there is no such problem
+  if (result.outcome === 'rejected') result.problem.type === 'provider-unavailable';
+  // @ts-expect-error: there is no such event
+  event.type === 'payment.succeeded';
+  // @ts-expect-error: a misspelled member
+  event.data.operationID;
+  if (event.type === 'payment.completed') event.data.invoiceId satisfies string | number;
+  const found = await client.find('key');
+  if (found?.kind === 'refund') found.data.refundId satisfies string;
+  // @ts-expect-error: a misspelled option
+  await client.pay('key', { invoiceId: '1', amount: '1.00', currency: 'TRY', checkout: { returnUrl: '', installments: [1] } });
 }

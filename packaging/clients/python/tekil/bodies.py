@@ -1,41 +1,25 @@
-"""Request bodies, with the member names of GET /openapi.json. Amounts are decimal strings in major units."""
-from typing import Any, Literal, TypedDict
+"""The types of the client's calls: those of the API's description, and what the client adds to them."""
+from decimal import Decimal
+from typing import Any, TypedDict
+
+from . import schemas
+from .schemas import (Account, AccountRequest, CaptureRequest, Dispute, Entry, Event, Operation, Payment,
+                      PaymentRequest, Refund, Resource, Transfer, TransferRequest, Withdrawal, WithdrawalRequest)
+
+__all__ = ["Account", "CaptureRequest", "Dispute", "Entry", "Event", "FullRefundRequest", "Json", "Operation",
+           "Payment", "PaymentRequest", "Problem", "Refund", "RefundRequest", "Resource", "Transfer",
+           "TransferRequest", "WalletRequest", "Withdrawal", "WithdrawalRequest"]
 
 Json = dict[str, Any]
+WalletRequest = AccountRequest
 
 
-class _Money(TypedDict):
-    amount: str
-    currency: str
-
-
-class _Notes(TypedDict, total=False):
-    description: str
-    metadata: dict[str, str]
-
-
-class _PaymentOptions(TypedDict, total=False):
-    accountId: int
-    buyer: dict[str, str]
-    capture: Literal["automatic", "manual"]
-    checkout: Json
-    creditAccountId: int
-    customerId: str
-    paymentMethod: dict[str, str]
-    paymentType: str
-    provider: str
-
-
-class PaymentRequest(_Money, _Notes, _PaymentOptions):
-    invoiceId: int | str
-
-
-class CaptureRequest(TypedDict, total=False):
-    amount: str
-    currency: str
+class Problem(schemas.Problem):
+    requestId: str | None
 
 
 class FullRefundRequest(TypedDict, total=False):
+    """The API's refund request is split in two, so that a forgotten amount cannot refund everything."""
     metadata: dict[str, str]
     reason: str
 
@@ -45,28 +29,4 @@ class _RefundOptions(FullRefundRequest, total=False):
 
 
 class RefundRequest(_RefundOptions):
-    amount: str
-
-
-class _WalletOptions(TypedDict, total=False):
-    customerId: str
-
-
-class WalletRequest(_WalletOptions):
-    currency: str
-
-
-class TransferRequest(_Money, _Notes):
-    reference: str
-    fromAccountId: int
-    toAccountId: int
-
-
-class _WithdrawalOptions(TypedDict, total=False):
-    accountId: int
-    destination: dict[str, str]
-    provider: str
-
-
-class WithdrawalRequest(_Money, _Notes, _WithdrawalOptions):
-    reference: str
+    amount: str | Decimal

@@ -1,8 +1,9 @@
 """The results of a write, and the rules that derive one from an object's current state."""
+from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import NoReturn
+from typing import TYPE_CHECKING, Any, Generic, NoReturn, TypeVar
 
-from .bodies import Json
+from .bodies import Payment, Problem, Resource
 
 
 class _Result:
@@ -13,20 +14,20 @@ class _Result:
 @dataclass(frozen=True)
 class Succeeded(_Result):
     """The operation took effect, once."""
-    data: Json
+    data: Resource
 
 
 @dataclass(frozen=True)
 class Authorized(_Result):
     """The money is held, not paid. Capture or cancel the payment."""
-    data: Json
+    data: Payment
 
 
 @dataclass(frozen=True)
 class AwaitingCustomer(_Result):
     """Send the customer to the payment page."""
     redirect_url: str
-    data: Json
+    data: Payment
 
 
 @dataclass(frozen=True)
@@ -35,40 +36,60 @@ class Failed(_Result):
 
     After a capture or cancellation, `data` is the payment, which may still be held or be paid.
     """
-    data: Json
+    data: Resource
 
 
 @dataclass(frozen=True)
 class Pending(_Result):
     """Not known yet: money may have moved. Repeat the call later, with the same key and request."""
     reason: str
-    latest: Json | None = None
+    latest: Resource | None = None
 
 
 @dataclass(frozen=True)
 class Rejected(_Result):
-    """The request was refused and its key is unused. Fix the cause, and keep the key."""
-    problem: Json
+    """The request was refused, or the provider is unavailable, and the key is unused. Keep the key for a retry."""
+    problem: Problem
 
 
 @dataclass(frozen=True)
 class Conflict(_Result):
     """The key, invoice or reference belongs to another request, which may have moved money."""
-    existing: Json
+    existing: Resource
 
 
 Result = Succeeded | Failed | Pending | Rejected | Conflict
 PaymentResult = Result | Authorized | AwaitingCustomer
 
+if TYPE_CHECKING:
+    # These give `data` the type of each call. Succeeded and Failed are not generic themselves, so that Result stays
+    # valid in isinstance, and in annotations without a type argument.
+    T = TypeVar("T")
 
-def status_of(data: Json) -> str:
+    class SucceededWith(Succeeded, Generic[T]):
+        data: T  # type: ignore[assignment]
+
+    class FailedWith(Failed, Generic[T]):
+        data: T  # type: ignore[assignment]
+
+    ResultOf = SucceededWith[T] | FailedWith[T] | Pending | Rejected | Conflict
+    ResultOfPay = ResultOf[Payment] | Authorized | AwaitingCustomer
+else:
+    class ResultOf:
+        def __class_getitem__(cls, _):
+            return Result
+
+    ResultOfPay = PaymentResult
+
+
+def status_of(data: Mapping[str, Any]) -> str:
     """The status of a payment, refund, transfer or withdrawal, after any correction or reversal."""
     if data.get("correction"):
         return str(data["correction"].get("outcome"))
     return "Failed" if data.get("reversedAt") else str(data.get("status"))
 
 
-def classify(kind: str, data: Json) -> PaymentResult:
+def classify(kind: str, data: Any) -> PaymentResult:
     status = status_of(data)
     if kind == "account" or status == "Completed":
         return Succeeded(data)
@@ -83,7 +104,7 @@ def classify(kind: str, data: Json) -> PaymentResult:
     return Pending(f"the {kind} is {status}", data)
 
 
-def classify_step(kind: str, step_status: str, payment: Json) -> Result:
+def classify_step(kind: str, step_status: str, payment: Any) -> Result:
     """A capture or cancellation has a status of its own, because a refused one leaves the payment unchanged."""
     status = status_of(payment)
     if step_status == "Failed" and status in ("Authorized", "AwaitingCustomer"):

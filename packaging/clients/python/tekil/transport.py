@@ -2,13 +2,18 @@
 import json
 import random
 import re
-import ssl
+import threading
 import time
+from contextvars import ContextVar
 from dataclasses import dataclass
-from http.client import HTTPConnection, HTTPException, HTTPMessage, HTTPSConnection
+from http.client import HTTPConnection, HTTPException, HTTPMessage
 from urllib.parse import urlsplit
 
 from .bodies import Json
+from .connections import Connections
+
+# AsyncTekil sets the event when a call is canceled, which ends the call's retries.
+CANCELED: ContextVar[threading.Event] = ContextVar("canceled")
 
 
 @dataclass(frozen=True)
@@ -51,9 +56,8 @@ class Backoff:
         """Sleeps until the next attempt, or returns False if there is no time for one."""
         asked = response.headers.get("Retry-After", "") if response else ""
         seconds = max(float(asked) if asked.isdecimal() else 0, self._pause_seconds * random.uniform(0.5, 1))
-        if seconds >= self.remaining_seconds():
+        if seconds >= self.remaining_seconds() or CANCELED.get(threading.Event()).wait(seconds):
             return False
-        time.sleep(seconds)
         self._pause_seconds = min(2 * self._pause_seconds, 5)
         return True
 
@@ -65,9 +69,12 @@ class Transport:
         if not re.fullmatch(r"[!-~]+", api_key):
             raise ValueError("the API key is empty or has an invalid character")
         self._url = urlsplit(url.rstrip("/"))
-        self._tls = ssl.create_default_context() if self._url.scheme == "https" else None
+        self._connections = Connections(self._url.netloc, is_tls=self._url.scheme == "https")
         self._api_key = api_key
         self._timeout_seconds = timeout_seconds
+
+    def close(self) -> None:
+        self._connections.close()
 
     def get(self, path: str, member: str = "") -> Json:
         """A response without `member` counts as an error, because it is not Tekil's."""
@@ -83,17 +90,29 @@ class Transport:
     def _send(self, method: str, path: str, body: bytes | None, headers: dict[str, str], seconds: float) -> Response:
         if not path.startswith("/"):
             raise TekilError(f"{path!r} is not a path")
-        connection = (HTTPSConnection(self._url.netloc, timeout=seconds, context=self._tls) if self._tls
-                      else HTTPConnection(self._url.netloc, timeout=seconds))
+        try:
+            if kept := self._connections.take_kept(seconds):
+                try:
+                    return self._exchange(kept, method, path, body, headers)
+                except (OSError, HTTPException) as error:
+                    # A write may have arrived before the connection broke, so Write must count it as unanswered.
+                    if method != "GET" or isinstance(error, TimeoutError):
+                        raise
+            return self._exchange(self._connections.new(seconds), method, path, body, headers)
+        except (OSError, HTTPException, ValueError) as error:
+            raise TekilError(f"no response: {error!r}") from error
+
+    def _exchange(self, connection: HTTPConnection, method: str, path: str, body: bytes | None,
+                  headers: dict[str, str]) -> Response:
         try:
             connection.request(method, self._url.path + path, body,
                                {"Authorization": f"Bearer {self._api_key}", **headers})
             response = connection.getresponse()
             content = response.read()
-        except (OSError, HTTPException, ValueError) as error:
-            raise TekilError(f"no response: {error!r}") from error
-        finally:
+        except BaseException:
             connection.close()
+            raise
+        self._connections.keep(connection)
         try:
             parsed = json.loads(content)
         except ValueError:

@@ -5,9 +5,9 @@ import json
 import re
 import time
 from collections.abc import Iterable
-from typing import Protocol
+from typing import Protocol, cast
 
-from .bodies import Json
+from .bodies import Event
 
 TOLERANCE_SECONDS = 300
 
@@ -20,8 +20,10 @@ class InvalidWebhook(Exception):
     """The request is not from Tekil, or is too old. Respond with 400."""
 
 
-def verify_webhook(secret: str, headers: Headers, raw_body: bytes) -> Json:
+def verify_webhook(secret: str, headers: Headers, raw_body: bytes) -> Event:
     """Returns the event with its "id". Delivery is at least once, so skip an id that you have handled."""
+    if not isinstance(raw_body, (bytes, bytearray, memoryview)):
+        raise TypeError(f"Pass the raw body as bytes, not {type(raw_body).__name__}: the signature covers those bytes")
     if not re.fullmatch(r"whsec_[A-Za-z0-9+/]{4,}={0,2}", secret):
         raise ValueError("a webhook secret is whsec_ followed by Base64")
     values = {name.lower(): str(value) for name, value in headers.items()}
@@ -31,5 +33,5 @@ def verify_webhook(secret: str, headers: Headers, raw_body: bytes) -> Json:
     signed = f"{event_id}.{timestamp}.".encode(errors="replace") + raw_body
     expected = b"v1," + base64.b64encode(hmac.digest(base64.b64decode(secret.removeprefix("whsec_")), signed, "sha256"))
     if not any(hmac.compare_digest(expected, signature) for signature in signatures.encode(errors="replace").split()):
-        raise InvalidWebhook("no signature matches")
-    return {**json.loads(raw_body), "id": event_id}
+        raise InvalidWebhook("no signature matches. Pass the raw body, and check the secret")
+    return cast(Event, {**json.loads(bytes(raw_body)), "id": event_id})

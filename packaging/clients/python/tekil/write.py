@@ -3,9 +3,11 @@ import json
 import re
 from collections.abc import Mapping
 from decimal import Decimal, InvalidOperation
+from typing import Any, cast
 from urllib.parse import quote
 
-from .bodies import Json
+from .bodies import Json, Problem
+from .open_sends import OpenSends
 from .results import Conflict, PaymentResult, Pending, Rejected, classify, classify_step
 from .transport import Backoff, Response, TekilError, Transport
 
@@ -16,6 +18,9 @@ KINDS = {"payment": ("payments", "operationId"), "capture": ("capture", "operati
          "withdrawal": ("withdrawals", "withdrawalId")}
 IDENTIFYING = ("currency", "invoiceId", "reference", "customerId", "accountId", "fromAccountId", "toAccountId")
 LONGEST_SERVER_WAIT_SECONDS = 10
+# The only 5xx that proves that a send used no key. outgoing-paused follows a restore, which may have lost the key.
+OUTAGE = "provider-unavailable"
+KEY_IN_USE = ("key-in-flight", "key-expired", "payload-mismatch")
 
 
 def quote_key(key: str) -> str:
@@ -36,11 +41,24 @@ def is_same_amount(one: object, other: object) -> bool:
         return False
 
 
+def decimal_text(value: object) -> str:
+    if not isinstance(value, Decimal):
+        raise TypeError(f"a request cannot hold a {type(value).__name__}")
+    if not value.is_finite():
+        raise ValueError(f"{value} is not an amount")
+    return format(value, "f")
+
+
+def rejected(response: Response) -> Rejected:
+    return Rejected(cast(Problem, {**response.body, "requestId": response.headers.get("Request-Id")}))
+
+
 class Write:
-    def __init__(self, transport: Transport, kind: str, key: str, request: Mapping[str, object],
-                 payment_id: str | None = None) -> None:
+    def __init__(self, transport: Transport, open_sends: OpenSends, kind: str, key: str,
+                 request: Mapping[str, object], payment_id: str | None = None) -> None:
+        self._open_sends, self._quoted_key = open_sends, quote_key(key)
         self._transport, self._kind, self._key, self._payment_id = transport, kind, key, payment_id
-        self._body = json.dumps(request).encode()
+        self._body = json.dumps(request, default=decimal_text).encode()
         self._request: Json = json.loads(self._body)
         segment, self._id_member = KINDS[kind]
         self._parent = "" if payment_id is None else f"/payments/{quote(payment_id, safe='')}"
@@ -60,12 +78,23 @@ class Write:
                     result = self._send(int(min(backoff.remaining_seconds(), LONGEST_SERVER_WAIT_SECONDS)))
             except TekilError as error:
                 result, response = Pending(str(error)), error.response
+            if hasattr(result, "data"):
+                self._open_sends.forget(self._key)
             if not isinstance(result, Pending):
                 return result
             latest = result.latest or latest
             is_locked_out = response and response.problem in ("unauthorized", "forbidden")
             if is_locked_out or not backoff.pause(response):
+                if response and response.problem == OUTAGE and self._is_key_unused():
+                    return rejected(response)
                 return Pending(result.reason, latest)
+
+    def _is_key_unused(self) -> bool:
+        """The lookup alone proves nothing, because an unanswered send can still arrive after it."""
+        try:
+            return self._key not in self._open_sends and self._look_up() is None and self._key not in self._open_sends
+        except TekilError:
+            return False
 
     def _look_up(self) -> Json | None:
         found = self._transport.get(lookup_path(self._key), "operations")["operations"]
@@ -86,11 +115,14 @@ class Write:
 
     def _send(self, wait_seconds: int) -> PaymentResult:
         self._unanswered_sends += 1
-        response = self._transport.post(self._path, quote_key(self._key), self._body, wait_seconds)
+        send = self._open_sends.add(self._key)
+        response = self._transport.post(self._path, self._quoted_key, self._body, wait_seconds)
         if response.status in (201, 202, 402) and self._id_member in response.body:
             return self._on_accepted(response)
-        if response.problem and response.status < 500:
+        if response.problem == OUTAGE or (response.problem and response.status < 500):
             self._unanswered_sends -= 1
+            if response.problem not in KEY_IN_USE:
+                self._open_sends.remove(self._key, send)
         if not response.is_refusal:
             raise TekilError(response)
         if response.problem == "key-in-flight":
@@ -112,11 +144,12 @@ class Write:
         operation = self._look_up()
         location = response.body.get("location")
         if response.problem == "duplicate-operation" and (operation is None or operation["location"] != location):
-            return Conflict(self._transport.get(str(location), self._id_member))  # it may be refunded, or another's
+            existing: Any = self._transport.get(str(location), self._id_member)  # it may be refunded, or another's
+            return Conflict(existing)
         if operation is None:
             if self._unanswered_sends or response.problem in ("key-expired", "payload-mismatch"):
                 return Pending(f"an earlier send may still take effect; the last one got {TekilError(response)}")
-            return Rejected({**response.body, "requestId": response.headers.get("Request-Id")})
+            return rejected(response)
         data = operation["data"]
         if response.problem in ("key-expired", "duplicate-operation"):  # a very old key meets its own object
             amount = data.get("chargedAmount", self._request.get("amount")) if self._is_step else data.get("amount")

@@ -1,72 +1,53 @@
-// Requests, and the main members of responses. GET /openapi.json describes them all. Amounts are decimal strings in major units.
+// The types of the client's calls: those of the API's description, and what the client adds to them.
+import type * as api from './schemas.js';
+
+export type {
+  AccountRequest as WalletRequest, BasketItem, Buyer, CaptureRequest, Checkout, Correction, Entry, Payment, PaymentMethod,
+  PaymentRequest, PeriodReport, TransferRequest, Withdrawal, WithdrawalRequest,
+} from './schemas.js';
+
 export type Json = { [member: string]: unknown };
-type Money = { amount: string; currency: string };
-type Notes = { description?: string; metadata?: Record<string, string> };
 
-export type PaymentMethod = { token: string; customer?: string };
-export type PaymentRequest = Money & Notes & {
-  invoiceId: number | string;
-  accountId?: number;
-  buyer?: Record<string, string>;
-  capture?: 'automatic' | 'manual';
-  checkout?: Json & { returnUrl: string; saveMethod?: boolean };
-  creditAccountId?: number;
-  customerId?: string;
-  paymentMethod?: PaymentMethod;
-  paymentType?: string;
-  provider?: string;
-};
-export type CaptureRequest = Partial<Money>;
-export type FullRefundRequest = { reason?: string; metadata?: Record<string, string> };
-export type RefundRequest = FullRefundRequest & { amount: string; currency?: string };
-export type WalletRequest = { currency: string; customerId?: string };
-export type TransferRequest = Money & Notes & { reference: string; fromAccountId: number; toAccountId: number };
-export type WithdrawalRequest = Money & Notes & {
-  reference: string;
-  accountId?: number;
-  destination?: { token: string };
-  provider?: string;
-};
+type Absent<Member extends PropertyKey> = { [Name in Member]?: undefined };
+type MemberOf<T> = T extends unknown ? keyof T : never;
+/** Lets a union of objects be read without narrowing: a member of another kind of object is undefined. */
+type OneOf<T> = T extends unknown ? T & Absent<Exclude<MemberOf<api.AnyResource>, keyof T>> : never;
 
-export type Resource = Json & { status: string; correction?: { outcome: string; amount: string; at: string } };
-type Movement = Resource & Money & Notes & { createdAt: string; declineCode?: string; failureCode?: string };
-export type Payment = Movement & {
-  operationId: string;
-  invoiceId: number | string;
-  authorizedUntil?: string;
-  chargedAmount?: string;
-  customerId?: string;
-  paymentMethod?: PaymentMethod;
-  refundedAmount?: string;
-};
-export type Refund = Movement & { refundId: string; operationId: string; reason?: string; reversedAt?: string };
-export type Transfer = Movement & TransferRequest & { transferId: string };
-export type Withdrawal = Movement & { withdrawalId: string; reference: string; awaitingApproval?: true; returnCode?: string };
-export type Account = Resource & WalletRequest & { accountId: number; available: string; reserved: string };
-export type Dispute = Resource & Money & { disputeId: string; operationId: string };
-export type Problem = Json & { type: string; title: string; status: number; detail: string; requestId: string | null };
+export type Refund = api.Refund & Absent<'description'>;
+export type Transfer = api.Transfer & Absent<'correction' | 'failureCode'>;
+export type Account = api.Account & Absent<'correction'>;
+export type Dispute = api.Dispute & Absent<'correction'>;
+export type Resource = OneOf<api.AnyResource>;
+export type Problem = api.Problem & { requestId: string | null };
 
-export type Kind = 'payment' | 'capture' | 'cancellation' | 'refund' | 'account' | 'transfer' | 'withdrawal';
-export type Operation = { kind: Kind; status: string; location: string; data: Resource };
+export type FullRefundRequest = Omit<api.RefundRequest, 'amount' | 'currency'>;
+export type RefundRequest = api.RefundRequest & { amount: string };
 
+export type Kind = api.Operation['kind'];
+/** `data` is null in one case that this type leaves out: a wallet that is no longer granted to the merchant. */
+export type Operation = Omit<api.Operation, 'kind' | 'data'> & (
+  | { kind: 'payment' | 'capture' | 'cancellation'; data: OneOf<api.Payment> }
+  | { kind: 'refund'; data: OneOf<api.Refund> }
+  | { kind: 'transfer'; data: OneOf<api.Transfer> }
+  | { kind: 'withdrawal'; data: OneOf<api.Withdrawal> }
+  | { kind: 'account'; data: OneOf<api.Account> });
+
+type Received<E> = E extends { data: infer Data }
+  ? Omit<E, 'data'> & { id: string; data: OneOf<Data extends api.AnyResource ? Data : {}> }
+  : never;
 /** Later releases add types: ignore those that you do not know. */
-export type TekilEvent = { id: string; timestamp: string; sequence: number } & (
-  | { type: `payment.${string}`; data: Payment }
-  | { type: `refund.${string}`; data: Refund }
-  | { type: `withdrawal.${string}`; data: Withdrawal }
-  | { type: `dispute.${string}`; data: Dispute }
-  | { type: 'webhook.test'; data: Json });
+export type TekilEvent = Received<api.AnyEvent>;
 
 /** The item of each list. */
 export interface Lists {
   '/accounts': Account;
   '/balances': Account;
   '/disputes': Dispute;
-  '/events': TekilEvent & { cursor: string; delivery?: Json };
-  '/payments': Payment;
+  '/events': TekilEvent & { cursor: string };
+  '/payments': api.Payment;
   '/refunds': Refund;
   '/transfers': Transfer;
-  '/withdrawals': Withdrawal;
+  '/withdrawals': api.Withdrawal;
   [path: `/payments/${string}/refunds`]: Refund;
-  [path: `/accounts/${string}/entries`]: Json & Money;
+  [path: `/accounts/${string}/entries`]: api.Entry;
 }

@@ -3,6 +3,7 @@ import type {
   Account, CaptureRequest, FullRefundRequest, Json, Kind, Lists, Operation, Payment, PaymentRequest, Refund, RefundRequest,
   Transfer, TransferRequest, WalletRequest, Withdrawal, WithdrawalRequest,
 } from './bodies.js';
+import { OpenSends } from './open_sends.js';
 import type { PaymentResult, Result } from './results.js';
 import { Backoff, isRefusal, TekilError, Transport } from './transport.js';
 import { lookupPath, Write } from './write.js';
@@ -20,6 +21,7 @@ export interface Options {
 export class Tekil {
   readonly #transport: Transport;
   readonly #waitSeconds: number;
+  readonly #openSends = new OpenSends();
 
   constructor(url: string, apiKey: string, { waitSeconds = 30, timeoutSeconds = 10 }: Options = {}) {
     if (!(waitSeconds >= 0 && timeoutSeconds > 0)) throw new TypeError('waitSeconds must be 0 or more, and timeoutSeconds above 0');
@@ -91,7 +93,8 @@ export class Tekil {
   }
 
   async #write<R>(kind: Kind, key: string, request: Json, paymentId?: string): Promise<R> {
-    return (await new Write(this.#transport, kind, key, request, paymentId).run(new Backoff(this.#waitSeconds))) as R;
+    const write = new Write(this.#transport, this.#openSends, kind, key, request, paymentId);
+    return (await write.run(new Backoff(this.#waitSeconds))) as R;
   }
 
   async #read<T>(path: string, member?: string): Promise<T> {

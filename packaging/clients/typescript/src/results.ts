@@ -1,5 +1,5 @@
 // The results of a write, and the rules that derive one from an object's current state.
-import type { Kind, Payment, Problem, Resource } from './bodies.js';
+import type { Correction, Kind, Payment, Problem, Resource } from './bodies.js';
 
 export type Result<T> =
   /** The operation took effect, once. */
@@ -11,7 +11,7 @@ export type Result<T> =
   | { outcome: 'failed'; data: T }
   /** Not known yet: money may have moved. Repeat the call later, with the same key and request. */
   | { outcome: 'pending'; reason: string; latest?: T }
-  /** The request was refused and its key is unused. Fix the cause, and keep the key. */
+  /** The request was refused, or the provider is unavailable, and the key is unused. Keep the key for a retry. */
   | { outcome: 'rejected'; problem: Problem }
   /** The key, invoice or reference belongs to another request, which may have moved money. */
   | { outcome: 'conflict'; existing: Resource };
@@ -28,9 +28,11 @@ export type AnyResult = PaymentResult<Resource>;
 export const pending = (reason: string, latest?: Resource): AnyResult => ({ outcome: 'pending', reason, latest });
 export const conflict = (existing: Resource): AnyResult => ({ outcome: 'conflict', existing });
 
+type Correctable = { status: string; correction?: { outcome: string }; reversedAt?: unknown };
+
 /** The status of a payment, refund, transfer or withdrawal, after any correction or reversal. */
-export function statusOf(data: Resource): string {
-  if (data.correction) return data.correction.outcome;
+export function statusOf<T extends Correctable>(data: T): T['status'] | Correction['outcome'] {
+  if (data.correction) return data.correction.outcome as Correction['outcome'];
   return data.reversedAt ? 'Failed' : data.status;
 }
 

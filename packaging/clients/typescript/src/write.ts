@@ -1,5 +1,6 @@
 // One write, taken through the procedure of docs/integration.md#retry-procedure.
 import type { Json, Kind, Operation, Problem, Resource } from './bodies.js';
+import type { OpenSends } from './open_sends.js';
 import { classify, classifyStep, conflict, pending, type AnyResult } from './results.js';
 import { describe, isRefusal, TekilError, type Backoff, type Response, type Transport } from './transport.js';
 
@@ -15,6 +16,9 @@ const KINDS: Record<Kind, { segment: string; idMember: string }> = {
 const ACCEPTED: Record<number, string> = { 201: 'Completed', 202: 'Processing', 402: 'Failed' };
 const IDENTIFYING = ['currency', 'invoiceId', 'reference', 'customerId', 'accountId', 'fromAccountId', 'toAccountId'];
 const LONGEST_SERVER_WAIT_SECONDS = 10;
+/** The only 5xx that proves that a send used no key. outgoing-paused follows a restore, which may have lost the key. */
+const OUTAGE = 'provider-unavailable';
+const KEY_IN_USE = ['key-in-flight', 'key-expired', 'payload-mismatch'];
 
 /** The RFC 8941 form, in which every key arrives unchanged. */
 function quoteKey(key: string): string {
@@ -35,8 +39,13 @@ function canonical(amount: unknown): string {
   return digits ? `${BigInt(digits)}e${Number(exponent) + whole.length - digits.length}` : '0';
 }
 
+function rejected({ body, headers }: Response): AnyResult {
+  return { outcome: 'rejected', problem: { ...(body as Problem), requestId: headers.get('Request-Id') } };
+}
+
 export class Write {
   private readonly request: Json;
+  private readonly quotedKey: string;
   private readonly parent: string;
   private readonly path: string;
   private readonly idMember: string;
@@ -45,7 +54,11 @@ export class Write {
   private isKeyUsed = false;
   private unansweredSends = 0;
 
-  constructor(private transport: Transport, private kind: Kind, private key: string, request: Json, private paymentId?: string) {
+  constructor(
+    private transport: Transport, private openSends: OpenSends, private kind: Kind, private key: string, request: Json,
+    private paymentId?: string,
+  ) {
+    this.quotedKey = quoteKey(key);
     this.request = JSON.parse(JSON.stringify(request)); // the caller may change its object between sends
     this.parent = paymentId === undefined ? '' : `/payments/${encodeURIComponent(paymentId)}`;
     this.path = `${this.parent}/${KINDS[kind].segment}`;
@@ -66,10 +79,23 @@ export class Write {
         result = pending(error.message);
         response = error.response;
       }
+      if ('data' in result) this.openSends.forget(this.key);
       if (result.outcome !== 'pending') return result;
       latest = result.latest ?? latest;
       const isLockedOut = response && ['unauthorized', 'forbidden'].includes(response.problem);
-      if (isLockedOut || !(await backoff.pause(response))) return pending(result.reason, latest);
+      if (isLockedOut || !(await backoff.pause(response))) {
+        return response?.problem === OUTAGE && (await this.isKeyUnused()) ? rejected(response) : pending(result.reason, latest);
+      }
+    }
+  }
+
+  /** The lookup alone proves nothing, because an unanswered send can still arrive after it. */
+  private async isKeyUnused(): Promise<boolean> {
+    try {
+      return !this.openSends.has(this.key) && !(await this.lookUp()) && !this.openSends.has(this.key);
+    } catch (error) {
+      if (error instanceof TekilError) return false;
+      throw error;
     }
   }
 
@@ -94,9 +120,13 @@ export class Write {
 
   private async send(waitSeconds: number): Promise<AnyResult> {
     this.unansweredSends += 1;
-    const response = await this.transport.post(this.path, quoteKey(this.key), JSON.stringify(this.request), waitSeconds);
+    const send = this.openSends.add(this.key);
+    const response = await this.transport.post(this.path, this.quotedKey, JSON.stringify(this.request), waitSeconds);
     if (response.status in ACCEPTED && this.idMember in response.body) return this.onAccepted(response);
-    if (response.problem && response.status < 500) this.unansweredSends -= 1;
+    if (response.problem === OUTAGE || (response.problem && response.status < 500)) {
+      this.unansweredSends -= 1;
+      if (!KEY_IN_USE.includes(response.problem)) this.openSends.remove(this.key, send);
+    }
     if (!isRefusal(response)) throw new TekilError(response);
     if (response.problem === 'key-in-flight') {
       this.shouldPoll = true;
@@ -108,7 +138,7 @@ export class Write {
   private async onAccepted(response: Response): Promise<AnyResult> {
     let data = response.body as Resource;
     if (response.headers.get('Idempotent-Replayed')) { // the object may have changed since
-      const location = this.isStep ? this.parent : `${this.path}/${data[this.idMember]}`;
+      const location = this.isStep ? this.parent : `${this.path}/${response.body[this.idMember]}`;
       const refusal = Object.entries(data).filter(([name]) => ['declineCode', 'failureCode', 'providerError'].includes(name));
       data = { ...Object.fromEntries(refusal), ...(await this.transport.get<Resource>(location, this.idMember)) };
     }
@@ -126,7 +156,7 @@ export class Write {
       if (this.unansweredSends > 0 || ['key-expired', 'payload-mismatch'].includes(response.problem)) {
         return pending(`an earlier send may still take effect; the last one got ${describe(response)}`);
       }
-      return { outcome: 'rejected', problem: { ...(response.body as Problem), requestId: response.headers.get('Request-Id') } };
+      return rejected(response);
     }
     const { kind, status, data } = operation;
     if (['key-expired', 'duplicate-operation'].includes(response.problem)) { // a very old key meets its own object
@@ -150,7 +180,7 @@ export class Write {
   }
 
   /** Where the money went must be confirmed, which an erasure can make impossible. */
-  private matches(data: Resource, amount: unknown): boolean {
+  private matches(data: Json, amount: unknown): boolean {
     const { request, paymentId } = this;
     const recipient = this.kind === 'account' ? ['customerId'] : ['creditAccountId', 'destination'];
     return (request.amount === undefined || canonical(request.amount) === canonical(amount))
