@@ -141,6 +141,8 @@ std::string requestBytes(const OutRequest& request, const RequestFrame& frame)
     out += request.path;
     out += " HTTP/1.1\r\n";
     appendLine(out, "Host", frame.host);
+    if (request.headers.find("User-Agent") == nullptr) // common firewall rules block a request without one
+        appendLine(out, "User-Agent", "Tekil");
     for (const auto& [name, value] : request.headers)
         if (!isTheClients(name))
             appendLine(out, name, value);

@@ -109,7 +109,8 @@ void ClientTest::requestAndAnswerArriveWhole()
     QVERIFY(isAnswered(outcome, 200));
     QCOMPARE(std::get<Answered>(outcome).body, std::string("ok"));
     QCOMPARE(seen.get_future().get(), "POST /base/charges HTTP/1.1\r\nHost: 127.0.0.1:" + std::to_string(peer.port())
-                                          + "\r\nIdempotency-Key: k1\r\nContent-Length: 7\r\n\r\n{\"a\":1}");
+                                          + "\r\nUser-Agent: Tekil\r\nIdempotency-Key: k1\r\n"
+                                            "Content-Length: 7\r\n\r\n{\"a\":1}");
 }
 
 void ClientTest::whenItWasWrittenIsToldWithAnAnswerAndWithSilence()
