@@ -1,7 +1,7 @@
 -- When to ask a provider about an open page or hold, and when to end one that is overdue.
 
 -- Takes the staged payments that are due for a status inquiry, except at the providers in `closed`, and schedules their next one.
--- The allowance is the provider kind's limit, or half of a configured rate. A routine inquiry counts twice, so prompted ones
+-- The allowance is half of a configured rate, or else the provider kind's default. A routine inquiry counts twice, so prompted ones
 -- always have room. is_overdue: the page expired so long ago that a payment begun on it has ended too.
 create or replace function tekil.take_inquiries(closed bigint[])
     returns table (operation_id uuid, merchant_id bigint, idempotency_key text, provider_id bigint, amount_minor bigint, currency text,
@@ -12,6 +12,7 @@ as $$
 #variable_conflict use_column
 declare
     moment constant timestamptz := clock_timestamp();
+    most_at_once constant int := 200; -- each takes a place among the engine's payments in flight
     provider record;
     since timestamptz;
     allowed int;
@@ -20,7 +21,8 @@ declare
 begin
     for provider in
         select v.provider_id, v.inquiry_grace, v.can_inquiry,
-               60.0 / least(k.inquiries_per_minute, v.rate_per_minute / 2.0, v.rate_per_second * 30.0) * interval '1 second' as pause
+               60.0 / coalesce(least(v.rate_per_minute / 2.0, v.rate_per_second * 30.0), k.inquiries_per_minute)
+                   * interval '1 second' as pause
           from tekil.provider v join tekil.provider_kind k on k.kind = v.kind
          where v.provider_id <> all (closed)
            and exists (select from unnest('{true,false}'::boolean[]) q (is_prompted)
@@ -33,6 +35,7 @@ begin
           from tekil.inquiry_allowance a where a.provider_id = provider.provider_id for no key update skip locked;
         continue when not found;
         allowed := greatest(floor(extract(epoch from moment - since) / extract(epoch from provider.pause)), 0);
+        allowed := least(allowed, most_at_once);
         prompted := array(select s.payment_id from tekil.staged_payment s
                            where s.provider_id = provider.provider_id and s.is_prompted and s.inquiry_at <= moment
                            order by s.inquiry_at limit allowed for no key update skip locked);

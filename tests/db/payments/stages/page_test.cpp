@@ -140,7 +140,7 @@ private Q_SLOTS:
     {
         m_shop->page();
         QCOMPARE(m_shop->books.sql("select (tekil.customer_erasure(merchant_id, 'C-1')).problem::text like "
-                                   "'%open_payment%' from tekil.merchant"),
+                                   "'%open_checkout%' from tekil.merchant"),
                  "t"s);
     }
 
@@ -304,6 +304,22 @@ private Q_SLOTS:
         QCOMPARE(take({m_shop->books.provider}), 0);
         QCOMPARE(take(), 1);
         QCOMPARE(take(), 0);
+    }
+
+    void aConfiguredRateReplacesTheKindsAllowance()
+    {
+        for (int page = 0; page < 8; ++page)
+            m_shop->page();
+        m_shop->books.sql("update tekil.provider_kind set inquiries_per_minute = 1");
+        // A second's allowance can be saved up, and at least two inquiries.
+        for (const auto& [perMinute, perSecond, taken] :
+             {std::tuple("null"s, "null"s, 2), {"600", "null", 5}, {"null", "8", 4}, {"600", "6", 3}}) {
+            m_shop->books.sql("update tekil.provider set rate_per_minute = " + perMinute
+                              + ", rate_per_second = " + perSecond
+                              + "; delete from tekil.inquiry_allowance;"
+                                "select tekil.prompt_inquiry(payment_id) from tekil.staged_payment");
+            QCOMPARE(take(), taken);
+        }
     }
 
 private:
