@@ -3,6 +3,7 @@
 #include "app/daemon/setup_commands.h"
 #include "core/admin/audit/store.h"
 #include "core/admin/certification/sandbox_account.h"
+#include "core/admin/certification/test_amounts.h"
 #include "core/base/duration.h"
 #include "core/providers/provider_registry.h"
 #include "core/providers/provider_store.h"
@@ -24,7 +25,7 @@ using certify::Verdict;
 struct CertifyOptions {
     std::string name, currency, token, declinedToken, customer;
     std::string wait = "90s";
-    std::int64_t amount = 40;
+    std::string amount = "40";
     bool isConfirmed = false, paysPage = false;
 };
 
@@ -110,6 +111,18 @@ int printSummary(const std::string& name, const std::vector<Finding>& findings, 
     return result == "passed" ? 0 : 1;
 }
 
+// An amount with minor units is taken as it is.
+Result<Money> readAmount(const std::string& text, Currency currency, std::string_view kind)
+{
+    const auto amount = Money::fromDecimal(text, currency);
+    if (!amount)
+        return Error{ErrorCode::InvalidArgument, "--amount: " + amount.error().detail};
+    const std::int64_t unit = Money::fromDecimal("1", currency)->minor();
+    if (amount->minor() < 4 * unit || amount->minor() > 1'000'000 * unit)
+        return Error{ErrorCode::InvalidArgument, "--amount: must be from 4 to 1000000"};
+    return amount->minor() % unit == 0 ? certify::awkwardAmount(*amount, kind) : *amount;
+}
+
 Result<certify::Options> readCertifyOptions(const CertifyOptions& given, std::string_view kind)
 {
     const auto wait = readDuration(given.wait);
@@ -119,7 +132,10 @@ Result<certify::Options> readCertifyOptions(const CertifyOptions& given, std::st
     const auto currency = Currency::fromCode(given.currency.empty() ? usual : given.currency);
     if (!currency)
         return Error{ErrorCode::InvalidArgument, "--currency: " + currency.error().detail};
-    certify::Options options{.amount = Money::fromDecimal(std::to_string(given.amount), *currency).value(),
+    const auto amount = readAmount(given.amount, *currency, kind);
+    if (!amount)
+        return amount.error();
+    certify::Options options{.amount = *amount,
                              .wait = *wait,
                              .token = given.token,
                              .declinedToken = given.declinedToken,
@@ -190,8 +206,9 @@ void addCertifyCommand(CLI::App& admin, const CommandContext& context)
     command->add_option("--name", options->name, "The provider")->required();
     command->add_flag("--yes", options->isConfirmed, "Confirms that a generic provider is a test account");
     command->add_flag("--pay", options->paysPage, "Prints the address of a payment page, and waits until you pay it");
-    command->add_option("--amount", options->amount, "The amount of each payment, in whole units")
-        ->check(CLI::Range(4, 1'000'000))
+    command
+        ->add_option("--amount", options->amount,
+                     "The amount of each payment. A whole one gets minor units that floats round wrongly")
         ->capture_default_str();
     command->add_option("--currency", options->currency, "Its currency; by default EUR at Stripe, and otherwise TRY");
     command->add_option("--token", options->token, "A token that pays, instead of the provider's test card");

@@ -18,6 +18,7 @@ struct Check {
     std::string_view kinds = {}; // of providers, separated by spaces; empty: all
 };
 
+// The refund comes after the paid page, which stands in for a charge that failed.
 // The reports come after the cleanup, so that they list its refunds too.
 constexpr std::array kChecks{Check{"connection", checkConnection, Needs::Nothing},
                              Check{"wrong-secret", checkWrongSecret, Needs::Connection},
@@ -27,10 +28,12 @@ constexpr std::array kChecks{Check{"connection", checkConnection, Needs::Nothing
                              Check{"unknown-token", checkUnknownToken, Needs::Charge, "stripe iyzico"},
                              Check{"authentication", checkAuthentication, Needs::Charge, "stripe"},
                              Check{"repeated-key", checkRepeatedKey, Needs::Charge},
+                             Check{"simultaneous-key", checkSimultaneousKey, Needs::Charge, "generic"},
+                             Check{"amounts", checkAmounts, Needs::Charge, "generic"},
+                             Check{"references", checkReferences, Needs::Charge, "generic"},
                              Check{"send-before", checkSendBefore, Needs::Charge, "generic"},
                              Check{"unconfirmed-intent", checkUnconfirmedIntent, Needs::Charge, "stripe"},
                              Check{"inquiry", checkInquiry, Needs::Charge},
-                             Check{"refund", checkRefund, Needs::Charge},
                              Check{"hold", checkHold, Needs::Holds},
                              Check{"partial-capture", checkPartialCapture, Needs::Holds},
                              Check{"cancellation", checkCancellation, Needs::Holds},
@@ -39,8 +42,10 @@ constexpr std::array kChecks{Check{"connection", checkConnection, Needs::Nothing
                              Check{"paid-checkout", checkPaidCheckout, Needs::Pages},
                              Check{"saved-card", checkSavedCard, Needs::Pages},
                              Check{"returning-customer", checkReturningCustomer, Needs::Pages, "stripe iyzico"},
+                             Check{"refund", checkRefund, Needs::Charge},
                              Check{"cleanup", cleanUp, Needs::Nothing},
                              Check{"event", checkEvents, Needs::Charge},
+                             Check{"disputes", checkDisputes, Needs::Connection, "stripe"},
                              Check{"fetch", checkFetch, Needs::Charge}};
 
 // Null if the check can run.

@@ -8,7 +8,7 @@
 namespace tekil::certify {
 
 struct Options {
-    Money amount; // of each test payment; a quarter of it is refunded or captured
+    Money amount; // of each test payment; about a quarter of it is refunded or captured
     std::chrono::milliseconds wait; // for each result that may lag: a search, an event or a report
     std::string token, declinedToken, customer; // empty: the provider's test cards
     std::function<void(const std::string& url)> onPage; // if set, a person pays this page

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/admin/certification/sandbox_account.h"
+#include "core/admin/certification/test_amounts.h"
 
 namespace tekil::certify {
 
@@ -16,7 +17,11 @@ struct Run {
     providers::TextFields card = {}, savedCard = {};
     std::optional<Subject> charge = {}, hold = {}, capturedHold = {}, canceledHold = {};
 
-    Money part() const { return {options.amount.minor() / 4, options.amount.currency()}; }
+    // About a quarter of the amount.
+    Money part() const
+    {
+        return awkwardAmount({options.amount.minor() / 4, options.amount.currency()}, probe.row().adapterName);
+    }
 };
 
 // payment_checks.cpp
@@ -28,11 +33,18 @@ Finding checkSavedCard(Run& run);
 Finding checkDeclines(Run& run);
 Finding checkUnknownToken(Run& run);
 Finding checkAuthentication(Run& run);
-Finding checkRepeatedKey(Run& run);
 Finding checkSendBefore(Run& run);
 Finding checkUnconfirmedIntent(Run& run);
 Finding checkInquiry(Run& run);
 Finding checkRefund(Run& run);
+
+// amount_check.cpp
+Finding checkAmounts(Run& run);
+
+// key_checks.cpp
+Finding checkRepeatedKey(Run& run);
+Finding checkSimultaneousKey(Run& run);
+Finding checkReferences(Run& run);
 
 // staged_checks.cpp
 Finding checkHold(Run& run);
@@ -48,6 +60,7 @@ Finding cleanUp(Run& run);
 
 // report_checks.cpp
 Finding checkEvents(Run& run);
+Finding checkDisputes(Run& run);
 Finding checkFetch(Run& run);
 
 // manual_checks.cpp

@@ -1,6 +1,8 @@
 // Refunds the test charges, releases the holds, closes the pages and deletes the stored cards.
 #include "core/admin/certification/checks.h"
 
+#include <algorithm>
+
 namespace tekil::certify {
 
 namespace {
@@ -18,7 +20,7 @@ std::string undo(Probe& probe, const TestPayment& payment)
     }
     if (payment.state == Proof::Unknown)
         return "its outcome is unknown";
-    const Money left(payment.capturedMinor - payment.refundedMinor, subject.amount.currency());
+    const Money left(payment.capturedMinor - payment.refundedMinor - payment.pendingMinor, subject.amount.currency());
     const bool isOpen = payment.state == Proof::Authorized
                         || (payment.state == Proof::AwaitingCustomer && probe.sender().adapter().kind().cancelsPages);
     if (!isOpen && left.minor() <= 0)
@@ -26,7 +28,9 @@ std::string undo(Probe& probe, const TestPayment& payment)
     Subject step = isOpen ? Probe::followUp(OperationKind::Cancellation, subject, subject.amount)
                           : Probe::followUp(OperationKind::Refund, subject, left);
     const Reply reply = probe.send(step);
-    return reply.proof == Proof::Captured ? "" : "its " + std::string(nameOf(step.kind)) + " got " + reply.text();
+    return reply.proof == Proof::Captured || (reply.isPending() && !isOpen)
+               ? ""
+               : "its " + std::string(nameOf(step.kind)) + " got " + reply.text();
 }
 
 } // namespace
@@ -43,6 +47,10 @@ Finding cleanUp(Run& run)
     }
     if (const auto deleted = run.cards.deleteStored(); !deleted)
         left += " the stored test cards, " + deleted.error().detail + ";";
+    if (left.empty() && std::ranges::any_of(run.probe.payments(), [](const TestPayment& payment) {
+            return payment.pendingMinor > 0;
+        }))
+        return stillPending("refund of a test charge");
     if (left.empty())
         return held("No test charge or hold is left.");
     left.back() = '.';

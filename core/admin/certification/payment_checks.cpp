@@ -38,20 +38,6 @@ Finding expectNoCharge(Run& run, const Subject& charge, const std::string& detai
                : unexpected("an inquiry to find no charge", found);
 }
 
-// Sends an operation twice from its first step, as a takeover would.
-Finding expectReplay(Probe& probe, Subject& subject, const std::string& what)
-{
-    Subject again = subject;
-    if (const Reply first = probe.send(subject); first.proof != Proof::Captured)
-        return unexpected("a " + what, first);
-    if (const Reply second = probe.send(again); second.proof != Proof::Captured)
-        return unexpected("a repeated key to replay its " + what, second);
-    if (again.reference != subject.reference)
-        return failed("A repeated key made a second " + what + ": " + subject.reference + " and " + again.reference
-                      + ".");
-    return held("");
-}
-
 } // namespace
 
 Finding checkConnection(Run& run)
@@ -93,6 +79,8 @@ Finding checkCharge(Run& run)
     Finding finding = expectCharge(run, charge);
     if (finding.verdict == Verdict::Held)
         run.charge = charge;
+    else if (run.card.empty())
+        finding.detail += ". It had no paymentMethod; name a test card with --token.";
     return finding;
 }
 
@@ -149,26 +137,6 @@ Finding checkAuthentication(Run& run)
     if (reply.proof != Proof::Declined || reply.code != "authentication_required")
         return unexpected("the decline authentication_required", reply);
     return expectNoCharge(run, charge, "A card that needs 3-D Secure is declined.");
-}
-
-// References may be missing or derived from the key, so the amount that is left to refund is tested too.
-Finding checkRepeatedKey(Run& run)
-{
-    if (!run.probe.row().canIdempotent)
-        return notChecked("The provider has no idempotency keys, so Tekil never re-sends to it.");
-    Subject charge = run.probe.newPayment(OperationKind::Charge, run.card);
-    if (Finding replay = expectReplay(run.probe, charge, "charge"); replay.verdict != Verdict::Held)
-        return replay;
-    Subject refund = Probe::followUp(OperationKind::Refund, charge, run.part());
-    if (Finding replay = expectReplay(run.probe, refund, "refund"); replay.verdict != Verdict::Held)
-        return replay;
-    Subject rest = Probe::followUp(OperationKind::Refund, charge, charge.amount.minus(run.part()).value());
-    if (const Reply reply = run.probe.send(rest); reply.proof != Proof::Captured)
-        return unexpected("the rest to be refundable after a repeated refund", reply);
-    Subject excess = Probe::followUp(OperationKind::Refund, charge, charge.amount);
-    if (run.probe.send(excess).proof == Proof::Captured)
-        return failed("A repeated charge could be refunded twice: it was booked twice, or refunds have no limit.");
-    return held("A repeated charge and a repeated refund each took effect once.");
 }
 
 Finding checkSendBefore(Run& run)

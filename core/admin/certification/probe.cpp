@@ -3,13 +3,13 @@
 #include "core/base/clock.h"
 #include "core/providers/adapters.h"
 #include "core/providers/answer_rules.h"
+#include "core/providers/order_number.h"
 #include "core/reconciliation/fetch/provider_reader.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <future>
 #include <thread>
 
 namespace tekil::certify {
@@ -21,11 +21,16 @@ using namespace std::chrono_literals;
 constexpr std::string_view kBuyer
     = R"({"name":"Test","surname":"Buyer","identityNumber":"11111111110",)"
       R"("email":"buyer@example.com","registrationAddress":"1 Example Street","city":"Istanbul",)"
-      R"("country":"Turkey","ip":"192.0.2.1"})";
+      R"("gsmNumber":"+905350000000","country":"Turkey","ip":"192.0.2.1"})";
 
 bool isPayment(const Subject& subject)
 {
     return subject.kind == OperationKind::Charge || startsStages(subject.kind);
+}
+
+std::string timeAfter(std::chrono::seconds span)
+{
+    return rfc3339(wallClockUs() + std::chrono::microseconds(span).count());
 }
 
 Reply unsent(std::string why)
@@ -44,6 +49,11 @@ std::string Reply::text() const
 Finding unexpected(const std::string& wanted, const Reply& reply)
 {
     return failed("Expected " + wanted + ", but got " + reply.text());
+}
+
+Finding stillPending(const std::string& what)
+{
+    return notChecked("The " + what + " is still pending. Check that it completes, or run again with a longer --wait.");
 }
 
 std::string errorTextOf(const providers::Adapter& adapter, const http::Outcome& outcome)
@@ -71,7 +81,8 @@ Subject Probe::newPayment(OperationKind kind, providers::TextFields method) cons
                     .amount = m_options.amount,
                     .invoiceId = "certify-" + id.text(),
                     .method = std::move(method),
-                    .buyer = providers::TextFields::fromJson(kBuyer)};
+                    .buyer = providers::TextFields::fromJson(kBuyer),
+                    .order = {.merchant = "certify", .paymentType = "sale"}};
     if (kind == OperationKind::Checkout) { // no engine knows the payment, so the customer returns to a reserved domain
         payment.checkout.returnUrl = "https://example.com/";
         payment.checkout.engineUrl = "https://example.com";
@@ -84,9 +95,11 @@ Subject Probe::followUp(OperationKind kind, const Subject& payment, Money amount
     return {.kind = kind,
             .operationId = Uuid::next(),
             .amount = amount,
+            .invoiceId = payment.invoiceId,
             .buyer = payment.buyer,
             .paymentId = payment.operationId,
-            .paymentReference = payment.reference};
+            .paymentReference = payment.reference,
+            .order = payment.order};
 }
 
 Reply Probe::prepare(Subject& subject)
@@ -108,19 +121,43 @@ Reply Probe::send(Subject& subject, std::chrono::seconds deadline)
     if (subject.reference.empty() && m_sender.needsPreparation(subject))
         if (Reply prepared = prepare(subject); !prepared.reference)
             return prepared;
-    const std::string sendBefore = rfc3339(wallClockUs() + std::chrono::microseconds(deadline).count());
-    const auto request = m_sender.adapter().flowOf(subject).request(subject, sendBefore);
+    const auto request = m_sender.adapter().flowOf(subject).request(subject, timeAfter(deadline));
     if (!request)
         return unsent("the provider gave the payment no reference");
-    Reply reply = exchange(*request, [&](const http::Outcome& outcome) {
-        return Reply{providers::classify(m_sender.adapter(), outcome, {subject, request->body, sendBefore}, row())};
-    });
+    return followToEnd(subject, exchange(*request, classifierOf(subject)));
+}
+
+std::array<Reply, 2> Probe::sendTwiceAtOnce(const Subject& subject)
+{
+    if (const auto begun = begin(subject); !begun)
+        return {unsent(begun.error().detail), unsent(begun.error().detail)};
+    const http::OutRequest request = m_sender.adapter().flowOf(subject).request(subject, timeAfter(5min)).value();
+    std::array outcomes{start(request), start(request)};
+    outcomes[1].wait(); // no inquiry may overtake it
+    Subject first = subject, second = subject;
+    return {followToEnd(first, replyOf(outcomes[0].get(), classifierOf(subject))),
+            followToEnd(second, replyOf(outcomes[1].get(), classifierOf(subject)))};
+}
+
+Probe::Classify Probe::classifierOf(const Subject& subject) const
+{
+    return [this, subject](const http::Outcome& outcome) {
+        return Reply{providers::classify(m_sender.adapter(), outcome, {subject, {}, {}}, row())};
+    };
+}
+
+// Waits for a pending operation, and notes what it has done to its payment.
+Reply Probe::followToEnd(Subject& subject, Reply reply)
+{
     subject.reference = reply.reference.value_or(subject.reference);
-    if (reply.code == "pending" && row().canInquiry)
+    const bool isRefund = subject.kind == OperationKind::Refund;
+    if (reply.isPending() && row().canInquiry && (m_waitsForRefunds || !isRefund))
         waitUntil([&] {
             reply = inquire(subject);
             return reply.proof != Proof::Unknown;
         });
+    if (isRefund && reply.isPending())
+        m_waitsForRefunds = false;
     subject.reference = reply.reference.value_or(subject.reference);
     if (isPayment(subject))
         trackPayment(subject, reply);
@@ -158,7 +195,8 @@ Reply Probe::recover(Subject subject)
 Finding Probe::sendAndRecover(Subject& subject, Proof wanted, const std::string& what)
 {
     if (const Reply reply = send(subject); reply.proof != wanted)
-        return unexpected("a " + what, reply);
+        return reply.isPending() && subject.kind == OperationKind::Refund ? stillPending(what)
+                                                                          : unexpected("a " + what, reply);
     const std::string done = "A " + what + " of " + subject.amount.decimal() + " succeeded";
     if (!row().canInquiry)
         return held(done + ".");
@@ -170,12 +208,17 @@ Finding Probe::sendAndRecover(Subject& subject, Proof wanted, const std::string&
 
 http::Outcome Probe::call(const http::OutRequest& request) const
 {
+    return start(request).get();
+}
+
+std::future<http::Outcome> Probe::start(const http::OutRequest& request) const
+{
     const auto promise = std::make_shared<std::promise<http::Outcome>>();
     std::future<http::Outcome> outcome = promise->get_future();
     // No call here counts for the circuit breaker, so only the rate limit refuses one.
     while (!m_sender.read(request, [promise](http::Outcome result) { promise->set_value(std::move(result)); }))
         std::this_thread::sleep_for(200ms);
-    return outcome.get();
+    return outcome;
 }
 
 bool Probe::waitUntil(const std::function<bool()>& isDone, std::optional<std::chrono::milliseconds> limit) const
@@ -194,11 +237,13 @@ Result<void> Probe::begin(const Subject& subject)
 {
     if (std::ranges::count(m_operations, subject.operationId, &Subject::operationId) > 0)
         return {};
-    if (auto valid = providers::checkSubject(row().kind, subject); !valid)
+    if (auto valid = providers::checkSubject(row().adapterName, subject); !valid)
         return valid;
     if (auto stored = remember(subject.operationId.text()); !stored && isPayment(subject))
         return stored;
     m_operations.push_back(subject);
+    if (m_sender.adapter().speaksTekilProtocol())
+        std::ignore = remember(providers::orderNumberOf(subject.operationId));
     return isPayment(subject) ? remember(subject.invoiceId) : Result<void>();
 }
 
@@ -211,20 +256,26 @@ Result<void> Probe::remember(const std::string& reference)
     return stored.error();
 }
 
+Reply Probe::replyOf(const http::Outcome& outcome, const Classify& classify)
+{
+    Reply reply = classify(outcome);
+    reply.message = errorTextOf(m_sender.adapter(), outcome);
+    if (reply.reference)
+        std::ignore = remember(*reply.reference);
+    for (const auto* references : {&reply.aliases, &reply.bank.others})
+        for (const std::string& reference : *references)
+            std::ignore = remember(reference);
+    return reply;
+}
+
 // Only a request that the provider's rate limit kept from executing is repeated.
 Reply Probe::exchange(const http::OutRequest& request, const Classify& classify)
 {
     Reply reply;
     waitUntil([&] {
-        const http::Outcome outcome = call(request);
-        reply = classify(outcome);
-        reply.message = errorTextOf(m_sender.adapter(), outcome);
+        reply = replyOf(call(request), classify);
         return reply.backoff != providers::BreakerCause::RateLimited;
     });
-    if (reply.reference)
-        std::ignore = remember(*reply.reference);
-    for (const std::string& alias : reply.aliases)
-        std::ignore = remember(alias);
     return reply;
 }
 
@@ -262,7 +313,7 @@ void Probe::trackFollowUp(const Subject& subject, const Reply& reply)
     });
     if (payment == m_payments.end())
         return;
-    if (reply.proof != Proof::Captured) {
+    if (reply.proof != Proof::Captured && !(reply.isPending() && subject.kind == OperationKind::Refund)) {
         if (reply.proof == Proof::Unknown && payment->state == Proof::Authorized)
             payment->state = Proof::Unknown;
     } else if (subject.kind == OperationKind::Capture) {
@@ -273,7 +324,7 @@ void Probe::trackFollowUp(const Subject& subject, const Reply& reply)
     } else if (const std::pair refund(subject.operationId, subject.reference);
                std::ranges::count(m_refunds, refund) == 0) {
         m_refunds.push_back(refund);
-        payment->refundedMinor += subject.amount.minor();
+        (reply.isPending() ? payment->pendingMinor : payment->refundedMinor) += subject.amount.minor();
     }
 }
 

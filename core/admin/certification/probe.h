@@ -3,7 +3,9 @@
 
 #include "core/admin/certification/certification.h"
 
+#include <array>
 #include <deque>
+#include <future>
 
 namespace tekil::certify {
 
@@ -15,11 +17,14 @@ struct Reply : providers::ChargeOutcome {
     bool notFound = false;
 
     bool isRefusal() const { return proof == Proof::Declined || proof == Proof::Refused; }
+    bool isPending() const { return code == "pending"; }
     std::string text() const;
 };
 
 // "Expected `wanted`, but got …"
 Finding unexpected(const std::string& wanted, const Reply& reply);
+// The protocol lets an operation stay pending, such as a refund until the bank's end of day.
+Finding stillPending(const std::string& what);
 // The status and the message of an error. Empty for a success.
 std::string errorTextOf(const providers::Adapter& adapter, const http::Outcome& outcome);
 
@@ -28,6 +33,7 @@ struct TestPayment {
     Subject subject;
     Proof state = Proof::Unknown;
     std::int64_t capturedMinor = 0, refundedMinor = 0;
+    std::int64_t pendingMinor = 0; // of refunds that had not ended when the wait did
 };
 
 class Probe {
@@ -50,6 +56,8 @@ public:
     // for a pending result.
     Reply prepare(Subject& subject);
     Reply send(Subject& subject, std::chrono::seconds deadline = std::chrono::minutes(5));
+    // For an operation in one step.
+    std::array<Reply, 2> sendTwiceAtOnce(const Subject& subject);
     Reply inquire(const Subject& subject);
     Reply abandon(const Subject& prepared);
     // Inquires as if the response had been lost, until the provider finds the operation.
@@ -66,7 +74,11 @@ private:
 
     Result<void> begin(const Subject& subject);
     Result<void> remember(const std::string& reference);
+    std::future<http::Outcome> start(const http::OutRequest& request) const;
+    Reply replyOf(const http::Outcome& outcome, const Classify& classify);
     Reply exchange(const http::OutRequest& request, const Classify& classify);
+    Classify classifierOf(const Subject& subject) const;
+    Reply followToEnd(Subject& subject, Reply reply);
     Reply read(const http::OutRequest& request, const Subject& subject);
     void trackPayment(const Subject& subject, const Reply& reply);
     void trackFollowUp(const Subject& subject, const Reply& reply);
@@ -76,7 +88,8 @@ private:
     const Options& m_options;
     std::deque<TestPayment> m_payments;
     std::vector<Subject> m_operations;
-    std::vector<std::pair<Uuid, std::string>> m_refunds; // paid ones, with their references
+    std::vector<std::pair<Uuid, std::string>> m_refunds; // paid or pending ones, with their references
+    bool m_waitsForRefunds = true; // until one has outlasted the wait
 };
 
 } // namespace tekil::certify

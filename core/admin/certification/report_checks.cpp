@@ -122,12 +122,16 @@ std::pair<std::int64_t, std::int64_t> listedAmounts(const Lines& lines, const Su
 
 Finding judgeLines(const Run& run, const Lines& lines)
 {
-    if (lines.empty())
-        return notChecked("The provider lists no transactions yet. Run again with a longer --wait.");
+    const auto isListed = [&lines](const TestPayment& payment) {
+        return listedAmounts(lines, payment.subject) != std::pair<std::int64_t, std::int64_t>(0, 0);
+    };
+    if (std::ranges::none_of(run.probe.payments(), isListed))
+        return notChecked("The provider lists no transaction of this run yet. Run again with a longer --wait.");
     for (const TestPayment& payment : run.probe.payments()) {
         const auto [charged, refunded] = listedAmounts(lines, payment.subject);
         const auto text = [&run](std::int64_t minor) { return Money(minor, run.options.amount.currency()).decimal(); };
-        if (charged != payment.capturedMinor || refunded != payment.refundedMinor)
+        if (charged != payment.capturedMinor || refunded < payment.refundedMinor
+            || refunded > payment.refundedMinor + payment.pendingMinor)
             return failed("Payment " + payment.subject.reference + " charged " + text(payment.capturedMinor)
                           + " and refunded " + text(payment.refundedMinor) + ", but its rows have " + text(charged)
                           + " and " + text(refunded) + ".");
@@ -151,6 +155,17 @@ Finding checkEvents(Run& run)
         },
         limit);
     return finding;
+}
+
+// A fetch reads each dispute by its id. Without the permission, Stripe returns 403 even for an unknown one.
+Finding checkDisputes(Run& run)
+{
+    const http::Outcome outcome = run.probe.call({.method = "GET", .path = "/v1/disputes/du_0"});
+    const auto* response = std::get_if<http::Answered>(&outcome);
+    if (response && response->status == 404)
+        return held("The key may read disputes.");
+    return failed("Expected a key that may read disputes, but got "
+                  + errorTextOf(run.probe.sender().adapter(), outcome));
 }
 
 Finding checkFetch(Run& run)

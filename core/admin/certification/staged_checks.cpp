@@ -2,6 +2,7 @@
 #include "core/admin/certification/checks.h"
 #include "core/base/clock.h"
 #include "core/base/instant.h"
+#include "core/providers/generic/generic_adapter.h"
 
 namespace tekil::certify {
 
@@ -22,7 +23,7 @@ Reply sendToEndedHold(Run& run, OperationKind kind, const Subject& hold)
 Subject newPage(const Run& run)
 {
     Subject subject = run.probe.newPayment(OperationKind::Checkout, {});
-    if (run.probe.sender().adapter().speaksTekilProtocol())
+    if (run.probe.row().adapterName == providers::genericAdapter(providers::Protocol::V1).name())
         return subject;
     providers::PageOptions& page = subject.checkout.page;
     const std::int64_t part = run.part().minor();
@@ -52,8 +53,12 @@ Finding checkHold(Run& run)
 {
     Subject hold = run.probe.newPayment(OperationKind::Authorization, run.card);
     Finding finding = run.probe.sendAndRecover(hold, Proof::Authorized, "hold");
-    if (finding.verdict == Verdict::Held)
-        run.hold = hold;
+    if (finding.verdict != Verdict::Held)
+        return finding;
+    run.hold = hold;
+    if (run.probe.row().kind == "stripe")
+        if (const Reply found = run.probe.inquire(hold); !found.stage || found.stage->until.empty())
+            return failed("The hold has no capture_before, so Tekil would have to guess when it ends.");
     return finding;
 }
 
@@ -150,6 +155,9 @@ Finding checkPaidCheckout(Run& run)
     if (reply.proof != Proof::Captured)
         return unexpected("the page to be paid", reply);
     run.savedCard = reply.stage->method;
+    page.reference = reply.reference.value_or(page.reference);
+    if (!run.charge)
+        run.charge = page;
     std::string detail = "An inquiry finds the page paid";
     if (reply.stage->instalments > 1)
         detail += " in " + std::to_string(reply.stage->instalments) + " instalments";

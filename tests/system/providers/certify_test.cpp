@@ -80,7 +80,7 @@ class CertifyTest : public QObject {
         return {process.wait(std::chrono::seconds(60)).value_or(-1), output};
     }
     // The bank sends events only in the generic protocol. This one is about the latest test charge.
-    void sendEvent(const std::string& provider, const char* amount = "4000") const
+    void sendEvent(const std::string& provider, const char* amount = "4005") const
     {
         const std::vector<BankCharge> charges = m_lab->charges();
         const std::string id = charges.at(charges.size() - 2).operationId; // the last one is the captured hold
@@ -242,7 +242,8 @@ private Q_SLOTS:
         m_lab->script(R"({"idempotent":false})");
         for (const char* provider : {"gateway", "stripe"}) {
             const Certificate result = certify(provider);
-            QCOMPARE(result.named("failed"), "repeated-key"s);
+            QCOMPARE(result.named("failed"),
+                     provider == "gateway"s ? "repeated-key simultaneous-key"s : "repeated-key"s);
             QVERIFY(result.says("a second charge"));
             QCOMPARE(result.exitCode, 1);
         }
@@ -284,7 +285,8 @@ private Q_SLOTS:
                "3007 Simulated error"},
               {"gateway", R"("kind":"capture"},"do":"error","book":true)", "partial-capture", "A scripted error."},
               {"gateway", R"("kind":"charge"},"do":"capture","notFoundMs":600000)", "inquiry", "not_found"},
-              {"gateway", R"("kind":"charge"},"do":"capture","twice":true)", "repeated-key", "booked twice"},
+              {"gateway", R"("kind":"charge"},"do":"capture","twice":true)", "repeated-key simultaneous-key",
+               "booked twice"},
               {"stripe", R"("kind":"refund","times":1},"do":"capture","books":"1.00")", "fetch", "40.00 and 31.00"},
               {"iyzico", R"("kind":"refund"},"do":"decline")", "refund cleanup", "Undo these at the provider"}}) {
             m_lab->script(R"({"rules":[{"when":{)"s + fault.rule + "}]}");

@@ -112,7 +112,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("kind");
         for (const Adapter* adapter : adapters()) {
-            const std::string name(adapter->name());
+            const std::string name(adapter->kind().name);
             QTest::newRow(name.c_str()) << QString::fromStdString(name);
         }
     }
