@@ -10,7 +10,7 @@ set(tekil_data "${CMAKE_INSTALL_DATADIR}/tekil-server")
 install(TARGETS tekild tekil-bank)
 install(FILES packaging/man/tekild.1 packaging/man/tekil-bank.1 DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
 install(FILES packaging/systemd/sysusers.conf DESTINATION lib/sysusers.d RENAME tekil.conf)
-install(FILES sql/bootstrap/roles.sql resources/openapi.json packaging/prometheus/tekil.rules.yml DESTINATION "${tekil_data}")
+install(FILES sql/bootstrap/roles.sql resources/openapi.json resources/provider-openapi.json packaging/prometheus/tekil.rules.yml DESTINATION "${tekil_data}")
 install(PROGRAMS packaging/install-postgres DESTINATION "${tekil_data}")
 # An error message names this script by its place relative to the programs, also in a build that is not installed.
 configure_file(packaging/install-postgres share/tekil-server/install-postgres COPYONLY)

@@ -94,7 +94,8 @@ class Packages(unittest.TestCase):
         folders = {f"{folder}/{name}" for folder in ("backup", "cluster")
                    for name in files(ROOT / "packaging" / folder)}
         self.assertEqual(files(SERVER / "usr/share/tekil-server"),
-                         {"roles.sql", "openapi.json", "tekil.rules.yml", "install-postgres"} | folders)
+                         {"roles.sql", "openapi.json", "provider-openapi.json",
+                          "tekil.rules.yml", "install-postgres"} | folders)
         for package in SERVER, CONSOLE:
             self.assertFalse((package / "usr/share/tekil").exists(), "under ~/.local, that is the default workspace")
         self.assertEqual(files(DOCS / "docs"), files(ROOT / "docs"))

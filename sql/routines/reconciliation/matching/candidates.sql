@@ -37,6 +37,7 @@ as $$
           -- The payment's own charge is the one that its provider told us, or that settles it. Null: the line names none.
           cross join lateral (
               select bool_or(coalesce(s.provider_ref = p.provider_reference, false) or m.line_id is not null
+                             or tekil.has_reference(p.operation_id, array[s.provider_ref, s.other_refs ->> 'rrn', s.other_refs ->> 'arn'])
                              or (p.provider_reference is null or s.named_by = 'operation')
                                 and (select min(o.part) from tekil.settlement_match o where o.leg_id = p.operation_id) is null) as charge
                 from tekil.payment p join tekil.settlement_line s on s.payment_id = p.operation_id
