@@ -53,6 +53,7 @@ const std::vector<MemberRule> kMemberRules{
     {"Payment", "correction", {"Completed", "Failed", "Canceled"}},
     {"Payment", "declineCode", {"Failed"}, {}, true},
     {"Payment", "failureCode", {"Failed"}, {}, true},
+    {"Payment", "authorizationCode", {"Authorized", "Completed"}},
     {"Payment", "providerError", {"Failed"}, {}, true},
     {"Payment", "retry", {"Failed"}, {}, true},
     {"Payment", "lastDeclineCode", {"Processing", "Unknown", "AwaitingCustomer", "Failed", "Canceled"}, {}, true},

@@ -206,7 +206,8 @@ class Correction(_Correction, total=False):
 
 
 class ProviderError(TypedDict, total=False):
-    """Version 2: the provider's explanation of provider_refused. The message is for developers, not customers."""
+    """Version 2: the provider's explanation of provider_refused, or a gateway's of a decline. The message is for
+    developers, not customers."""
     code: str
     message: str
     parameter: str
@@ -233,6 +234,7 @@ class Refund(_Refund, total=False):
     declineCode: str
     failureCode: str
     retry: Literal["new-key"]
+    authorizationCode: str
     providerError: ProviderError
     pendingReason: str
 
@@ -269,6 +271,7 @@ class Payment(_Payment, total=False):
     declineCode: str
     failureCode: str
     retry: Literal["new-key"]
+    authorizationCode: str
     providerError: ProviderError
     lastDeclineCode: str
     redirectUrl: str
@@ -325,6 +328,7 @@ class Withdrawal(_Withdrawal, total=False):
     returnCode: str
     pendingReason: str
     correction: Correction
+    authorizationCode: str
     providerError: ProviderError
 
 
@@ -441,6 +445,7 @@ class Resource(TypedDict, total=False):
     declineCode: str
     failureCode: str
     retry: Literal["new-key"]
+    authorizationCode: str
     providerError: ProviderError
     lastDeclineCode: str
     redirectUrl: str

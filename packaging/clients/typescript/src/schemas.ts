@@ -276,7 +276,8 @@ export type Correction = {
   bookedRefundId?: string;
 };
 
-/** Version 2: the provider's explanation of provider_refused. The message is for developers, not customers. */
+/** Version 2: the provider's explanation of provider_refused, or a gateway's of a decline. The message is for
+ * developers, not customers. */
 export type ProviderError = {
   code?: string;
   message?: string;
@@ -319,7 +320,11 @@ export type Refund = {
   failureCode?: string;
   /** Present if it is Failed and has no correction. */
   retry?: "new-key";
-  /** Version 2: the provider's explanation of provider_refused. The message is for developers, not customers. */
+  /** Version 2: the issuer's approval code. Present if the status is Authorized or Completed, and a gateway
+   * returned one. */
+  authorizationCode?: string;
+  /** Version 2: the provider's explanation of provider_refused, or a gateway's of a decline. The message is for
+   * developers, not customers. */
   providerError?: ProviderError;
   /** Version 2: why the provider keeps an Unknown operation pending. processing, review, customer_action,
    * insufficient_funds, in_transit, bank_debit, bank_transfer, credit_approval, or the provider's own code. */
@@ -396,7 +401,11 @@ export type Payment = {
   failureCode?: string;
   /** Present if the payment is Failed and has no correction, and in the 402 of a capture or cancellation. */
   retry?: "new-key";
-  /** Version 2: the provider's explanation of provider_refused. The message is for developers, not customers. */
+  /** Version 2: the issuer's approval code. Present if the status is Authorized or Completed, and a gateway
+   * returned one. */
+  authorizationCode?: string;
+  /** Version 2: the provider's explanation of provider_refused, or a gateway's of a decline. The message is for
+   * developers, not customers. */
   providerError?: ProviderError;
   /** Version 2: why the latest attempt on an unpaid checkout page failed. */
   lastDeclineCode?: string;
@@ -494,7 +503,11 @@ export type Withdrawal = {
   createdAt: string;
   /** Null while the withdrawal is Processing or Unknown. */
   completedAt: string | null;
-  /** Version 2: the provider's explanation of provider_refused. The message is for developers, not customers. */
+  /** Version 2: the issuer's approval code. Present if the status is Authorized or Completed, and a gateway
+   * returned one. */
+  authorizationCode?: string;
+  /** Version 2: the provider's explanation of provider_refused, or a gateway's of a decline. The message is for
+   * developers, not customers. */
   providerError?: ProviderError;
 };
 
