@@ -66,11 +66,7 @@ begin
 
     update tekil.stored_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
      where a.operation_id = any (payments || refunds || steps || withdrawals);
-    -- An event keeps its hash until retention purges it, so that a redelivery is still a repeat.
-    update tekil.provider_event e set body = '{}', payment_method = null
-     where e.ended_at is not null and e.provider_id in (select o.provider_id from tekil.operation o where o.operation_id = any (announced))
-       and e.received_at >= (select min(o.created_at) from tekil.operation o where o.operation_id = any (announced))
-       and lower(substring(e.body from '"operationId"\s*:\s*"([0-9A-Fa-f-]{36})"')) in (select unnest(operations)::text);
+    perform tekil.erase_events(operations);
 
     update tekil.outbox_message m set body = tekil.without_texts(m.body) where m.operation_id = any (announced) and m.body <> tekil.without_texts(m.body);
     update tekil.merchant_event m set body = tekil.without_texts(m.body) where m.operation_id = any (announced) and m.body <> tekil.without_texts(m.body);
@@ -118,7 +114,8 @@ begin
              where r.status in ('Processing', 'Unknown') and r.kind <> 'account' and r.payment_id is null and r.merchant_id = merchant
                and (r.customer_id = customer or r.account_id = any (data.wallets) or r.credit_account_id = any (data.wallets))
             union all
-            select 1, 'open_payment', p.operation_id::text from tekil.payment p
+            select 1, case p.stage when 'AwaitingCustomer' then 'open_checkout' when 'Authorized' then 'open_hold'
+                                   else 'open_payment' end, p.operation_id::text from tekil.payment p
              where p.operation_id = any (data.payments) and p.completed_at is null
             union all
             select 2, 'open_refund', f.refund_id::text from tekil.refund f

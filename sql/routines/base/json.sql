@@ -33,6 +33,13 @@ create or replace function tekil.without_metadata(body text) returns text
     return regexp_replace(body, ',"metadata":\{(?:"(?:[^"\\]|\\.)*"[:,]?)*\}', '');
 grant execute on function tekil.without_metadata to tekil_engine;
 
+-- An object's JSON with only the listed members, in their order and with their text.
+create or replace function tekil.only_members(body text, names text[]) returns text
+    language sql immutable strict parallel safe
+    return (select '{' || coalesce(string_agg(to_json(m.key) || ':' || m.value, ',' order by m.place), '') || '}'
+              from json_each(replace(body, '\u0000', '')::json) with ordinality m (key, value, place)
+             where m.key = any (names));
+
 -- A JSON text with the strings of a payment method masked, at any depth.
 create or replace function tekil.mask_payment_method(body text) returns text
     language sql immutable parallel safe

@@ -80,11 +80,7 @@ select r.operation_id, m.name as merchant, r.idempotency_key, r.kind, r.status, 
        -- A response repeats the merchant's free texts.
        case when r.response_body is null and r.response_status is not null then console.derived_body(
                      case when r.kind in ('capture', 'cancellation') then r.payment_id else r.operation_id end, 'response')
-            when console.reads_customers() then r.response_body
-            when r.kind = 'account' then jsonb_set_lax(r.response_body::jsonb, '{customerId}',
-                     to_jsonb('•••' || right(r.response_body::jsonb ->> 'customerId', 2)), false, 'return_target')::text
-            when r.kind not in ('refund', 'transfer', 'withdrawal') then console.without_metadata(r.response_body)
-            else (r.response_body::jsonb - '{reason,metadata,description,destination}'::text[])::text end as response_body,
+            else console.shown_response(r.response_body) end as response_body,
        (extract(epoch from r.created_at) * 1000000)::bigint as created_us,
        (extract(epoch from r.expires_at) * 1000000)::bigint as expires_us
   from tekil.idempotency_record r

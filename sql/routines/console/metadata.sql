@@ -53,10 +53,3 @@ as $$
      where console.reads_customers()
 $$;
 grant execute on function console.with_metadata to tekil_support, tekil_auditor, tekil_admin;
-
--- For the views that show a response to callers who may not read customer data.
-create function console.without_metadata(body text) returns text
-    language sql immutable strict security definer
-    set search_path = pg_catalog
-    return tekil.without_metadata(body);
-grant execute on function console.without_metadata to tekil_support, tekil_auditor, tekil_admin;

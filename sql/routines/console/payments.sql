@@ -105,12 +105,12 @@ select a.* from console.operation_attempt a where not exists (select from tekil.
 grant select on console.provider_attempt to tekil_support, tekil_auditor, tekil_admin;
 
 -- A body that is derived from its payment, for the views that show bodies: requested, response, charge or capture.
--- A saved card's token is left out, although it is encrypted. So is the metadata, unless the caller may read customer data.
+-- A saved card's token is left out, although it is encrypted. A charge and its capture have no personal data.
 create function console.derived_body(operation_id uuid, body text) returns text
     language sql stable security definer
     set search_path = pg_catalog
 as $$
-    select case when console.reads_customers() then d.text else tekil.without_metadata(d.text) end
+    select case when body in ('charge', 'capture') then d.text else console.shown_response(d.text) end
       from tekil.payment_text t
      cross join lateral (select
            case body when 'requested' then t.requested

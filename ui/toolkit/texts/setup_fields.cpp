@@ -479,6 +479,8 @@ QString setupProblemText(const QJsonObject& facts)
         {u"pays_merchant"_s,
          Texts::tr("This provider pays out to its one merchant. Change that under Providers, Owners first.")},
         {u"no_customer"_s, Texts::tr("This merchant has no payment or wallet with exactly this customer ID.")},
+        {u"open_checkout"_s, Texts::tr("This customer's checkout %1 is open. Cancel it first.").arg(id)},
+        {u"open_hold"_s, Texts::tr("This customer's authorization %1 is open. Capture or cancel it first.").arg(id)},
         {u"open_payment"_s, Texts::tr("This customer's payment %1 is still Processing or Unknown.").arg(id)},
         {u"open_refund"_s, Texts::tr("This customer's refund %1 is still Processing or Unknown.").arg(id)},
         {u"open_withdrawal"_s, Texts::tr("This customer's withdrawal %1 is still Processing or Unknown.").arg(id)},

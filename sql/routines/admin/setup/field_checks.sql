@@ -155,6 +155,8 @@ select * from (values
     ('pays_merchant', 'this provider pays out to its one merchant; have it pay out to the operator first'),
     ('no_customer', 'this merchant has no payment or wallet with exactly this customer id'),
     ('open_payment', 'this customer has a payment that is still Processing or Unknown'),
+    ('open_checkout', 'this customer has an open checkout; cancel it'),
+    ('open_hold', 'this customer has an open authorization; capture or cancel it'),
     ('open_withdrawal', 'this customer has a withdrawal that is still Processing or Unknown'),
     ('open_refund', 'this customer has a refund that is still Processing or Unknown'),
     ('open_request', 'an approval request about this customer''s payment or wallet is still open'),

@@ -86,6 +86,66 @@ private Q_SLOTS:
         QCOMPARE(desk.sql(tablesWith("PRIVATE")), ""s);
     }
 
+    void supportSeesOnlyTheListedMembersOfAResponse()
+    {
+        ErasureDesk desk("listed");
+        for (const char* kind : {"payment", "authorization", "checkout", "capture", "cancellation", "refund",
+                                 "transfer", "withdrawal", "account"}) {
+            desk.sql(
+                "update tekil.idempotency_record set kind = '"s + kind
+                + R"(', response_body = '{"status":"Failed",)"
+                  R"("customerId":"PRIVATE-42","description":"PRIVATE","futureMember":{"a":"PRIVATE"},"amount":"1.00",)"
+                  R"("providerError":{"code":"51","message":"PRIVATE"}}')");
+            const auto read = [&desk](const char* who) {
+                return std::string(
+                    must(desk.as(who).exec("select response_body from console.idempotency_record")).text(0, 0));
+            };
+            for (const char* who : {"sup1", "adm1"})
+                QCOMPARE(read(who),
+                         R"({"status":"Failed","amount":"1.00","customerId":"•••42","providerError":{"code":"51"}})"s);
+            QVERIFY(read("ops1").find(R"("message":"PRIVATE")") != std::string::npos);
+        }
+    }
+
+    void anErasureReachesEventsByEveryNameOfThePayment()
+    {
+        ErasureDesk desk("events");
+        const std::string id = desk.paid.id.text(), other = desk.pay("2", 100).id.text();
+        const std::string payment = " from tekil.payment where operation_id = '" + id + "'";
+        desk.sql("insert into tekil.charge_alias select provider_id, 'alias', provider_reference, operation_id, false"
+                 + payment);
+        desk.sql("insert into tekil.bank_reference select 'rrn', operation_id, operation_id, false" + payment);
+        const auto store = [&](const std::string& member, const std::string& value, const std::string& subject,
+                               bool hasEnded) {
+            desk.sql("insert into tekil.provider_event (provider_id, content_hash, body, received_at, next_at, "
+                     "subject_id, state, outcome, ended_at)"
+                     " select provider_id, sha256(gen_random_uuid()::text::bytea), jsonb_build_object('"
+                     + member + "', " + value + ", 'holder', 'PRIVATE')::text, now(), now(), " + subject
+                     + (hasEnded ? ", 'applied', 'x', now()" : ", 'waiting', null, null") + payment);
+        };
+        for (const bool hasEnded : {true, false}) {
+            store("operationId", "operation_id", "operation_id", hasEnded);
+            store("operationId", "upper(operation_id::text)", "null", hasEnded);
+            store("originalOperationId", "operation_id", "operation_id", hasEnded);
+            store("providerReference", "provider_reference", "null", hasEnded);
+            store("providerReference", "provider_reference", "gen_random_uuid()", hasEnded);
+            store("originalReference", "provider_reference", "null", hasEnded);
+            store("providerReference", "'alias'", "null", hasEnded);
+            store("otherReferences", "array['x', 'rrn']", "null", hasEnded);
+            store("merchantReference", "invoice_id", "null", hasEnded);
+        }
+        store("providerReference", "provider_reference", "'" + other + "'", true);
+        store("providerReference", "'unrelated'", "null", true);
+
+        QCOMPARE(desk.asOwner(kErase), "done"s);
+        QCOMPARE(desk.sql("select string_agg(event_id::text, ' ' order by event_id) from tekil.provider_event where "
+                          "body like '%PRIVATE%'"),
+                 "19 20"s);
+        QCOMPARE(
+            desk.sql("select string_agg(distinct state, ' ') || count(*) from tekil.provider_event where body = '{}'"),
+            "applied9"s);
+    }
+
     void anErasedKeyOutlivesRetention()
     {
         ErasureDesk desk("outlives");

@@ -147,7 +147,7 @@ void PeopleTest::supportSeesCustomersMasked()
     const std::string evidence = "select count(*) from console.evidence(encode(sha256('%PDF-1'), 'hex'))";
     const std::string answers = "select response_body from console.idempotency_record";
     const std::string owners = "select count(*) from console.hot_account where owner_name like 'Ay%'";
-    QCOMPARE(read(support, answers), std::string(R"({"status": "Completed"})"));
+    QCOMPARE(read(support, answers), std::string(R"({"status":"Completed"})"));
     QCOMPARE(read(support, owners), std::string("0"));
     for (const char* role : {"operations", "finance", "auditor"}) {
         db::Connection person = desk.signedIn(role);
