@@ -127,8 +127,15 @@ begin
 end
 $$;
 
--- Quotes cells for CSV. They may be users' text, and get an apostrophe where a spreadsheet would read a formula.
--- With has_signs, a negative number stays a number.
+-- Puts an apostrophe where a spreadsheet would read a formula in a cell of a comma-separated file. One that splits at
+-- semicolons ignores the cell's quotes, so that also applies after those, tabs and line breaks.
+-- withoutFormula() is the same rule for the console's lists, and ListExportTest holds the two equal.
+create or replace function tekil.without_formula(cell text) returns text
+    language sql immutable parallel safe
+    return regexp_replace(regexp_replace(cell, '((?:^|[;\t\r\n])[\s\u00a0"]*)(?=[-=+@])', '\1''', 'g'),
+                          '^(?=[\t\r])', '''');
+
+-- Quotes cells for CSV. They may be users' text. With has_signs, a negative number stays a number.
 create or replace function tekil.csv_cells(cells text[], has_signs boolean) returns text[]
     language sql immutable parallel safe
 as $$
@@ -136,7 +143,7 @@ as $$
         select case when has_signs and c.cell ~ '^-[0-9]+(\.[0-9]+)?$' then c.cell
                     when t.cell ~ '[",;\t\r\n]' then '"' || replace(t.cell, '"', repeat('"', 2)) || '"'
                     else t.cell end
-          from unnest(cells) with ordinality c (cell, place), regexp_replace(c.cell, '^(?=\s*[-=+@])', '''') t (cell)
+          from unnest(cells) with ordinality c (cell, place), tekil.without_formula(c.cell) t (cell)
          order by c.place)
 $$;
 

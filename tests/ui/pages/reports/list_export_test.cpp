@@ -41,6 +41,26 @@ private Q_SLOTS:
         QCOMPARE(csvLine({u"a,b"_s, u"\"c\""_s, {}}), u"\"a,b\",\"\"\"c\"\"\",\r\n"_s);
     }
 
+    // Every text of up to four of the characters that matter.
+    void theDatabasesExportsHaveTheSameRule()
+    {
+        const QString characters = u"=-+@;,\t\r\n \"a\u00a0"_s;
+        QStringList texts{QString()}, safe;
+        for (qsizetype place = 0; texts[place].size() < 4; ++place)
+            for (const QChar next : characters)
+                texts << texts[place] + next;
+        for (const QString& text : std::as_const(texts))
+            safe << withoutFormula(text);
+        const QStringList stored
+            = QString::fromStdString(
+                  m_console->sql(
+                      "select string_agg(tekil.without_formula(t), '|' order by n) from unnest(string_to_array('"
+                      + texts.join(u'|').toStdString() + "', '|')) with ordinality x (t, n)"))
+                  .split(u'|');
+        QCOMPARE(stored, safe);
+        QCOMPARE(m_console->sql("select (tekil.csv_cells('{a;=2+2}', false))[1]"), std::string("\"a;'=2+2\""));
+    }
+
     void aFilteredListIsMaskedTotalledAndAudited()
     {
         const QString id = QString::fromStdString(m_console->seed().payment("Completed", "=Şİğı", 125'050, "k1"));
