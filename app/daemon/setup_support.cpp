@@ -36,10 +36,10 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
     static const std::map<std::string, std::vector<std::string>> columns{
         {"merchant",
          {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "withdrawals",
-          "oldKeyExpiresAt", "providers", "doubtfulAccountIds", "fallbackProvider"}},
+          "oldKeyExpiresAt", "providers", "doubtfulAccountIds", "fallbackProvider", "apiVersion"}},
         {"provider",
          {"name", "providerKind", "disabled", "capability", "features", "apiSecret", "timeoutMs", "profile", "url",
-          "paymentMethods"}},
+          "paymentMethods", "protocol"}},
         {"fetch",
          {"name", "fetchStatus", "fetchFrom", "fetchedAt", "fetchFailedAt", "fetchError", "fetchErrorDetail",
           "fetchingDay", "fetchedRows"}},

@@ -270,7 +270,7 @@ Result<void> applyAll(Connection& owner, const Schema& schema, Upgrade upgrade, 
         if (!done)
             return named(label, done.error());
         if (*done) {
-            spdlog::info("{} applied", label);
+            spdlog::log(report.from == 0 ? spdlog::level::debug : spdlog::level::info, "{} applied", label);
             report.applied.emplace_back(migration.name);
         }
     }
@@ -328,6 +328,8 @@ Result<MigrationReport> migrate(Connection& owner, const Schema& schema)
     if (Result<void> done = applyAll(owner, schema, *upgrade, report); !done)
         return done.error();
     report.to = schema.version();
+    if (report.from == 0 && !report.applied.empty())
+        spdlog::info("created the database's schema, version {}", report.to);
     return report;
 }
 

@@ -30,7 +30,8 @@ std::variant<operations::Submission, operations::Response> FollowUp::resolve(con
     };
     if (!rows.boolean(row, IsAllowed))
         return refused(ErrorCode::Forbidden,
-                       "API refunds are off for this merchant; operators request them in the console");
+                       "API refunds are off for this merchant; operators request them in the console, or an "
+                       "administrator turns them on with `tekild admin merchant refunds --on`");
     if (rows.isNull(row, Code))
         return refused(ErrorCode::NotFound, "this merchant has no such payment");
     const auto* refund = std::get_if<RefundRequest>(&request);

@@ -55,6 +55,8 @@ void ProviderFields::showFieldsOfKind()
     for (const QString& id :
          {u"capability"_s, u"features"_s, u"keyWindowMs"_s, u"inquiryGraceMs"_s, u"notFoundFinal"_s})
         show(id, kind.statesCapability);
+    for (const QString& id : {u"otherTraffic"_s, u"bankText"_s})
+        show(id, !isNew);
     show(u"protocol"_s, kind.statesCapability && !isNew);
     show(u"paymentMethods"_s, name == u"stripe"_s);
     show(u"publicUrl"_s, name == u"iyzico"_s);
