@@ -179,6 +179,9 @@ int ChangeCommand::apply(setup::Change& change, db::Connection& owner)
         const Error refusal = setup::errorOf(change, *outcome);
         return std::ranges::count(m_usageProblems, outcome->problem) > 0 ? usage(refusal.detail) : fail(refusal);
     }
+    if (const JsonValue* unknown = outcome->facts.find("unknownMethods"))
+        m_warning = "unknown Stripe payment methods: " + unknown->text
+                    + "; if Stripe does not know them either, it refuses every checkout";
     if (!m_warning.empty())
         std::fprintf(stderr, "tekild: warning: %s\n", m_warning.c_str());
     const Applied applied{m_name, outcome->id.value_or(0), *fields, m_secret};

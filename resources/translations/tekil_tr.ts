@@ -2584,6 +2584,10 @@
         <translation>Bu hesabı başka bir işyeri de borçlandırabiliyor.</translation>
     </message>
     <message>
+        <source>A payment method is unknown. If Stripe does not know it either, it refuses every checkout.</source>
+        <translation>Ödeme yöntemlerinden biri tanınmıyor. Stripe da tanımıyorsa her ödeme sayfasını reddeder.</translation>
+    </message>
+    <message>
         <source>This request resolves none of its %1.</source>
         <comment>a number of payments</comment>
         <translation>Bu talep, içerdiği %1 arasından hiçbirini sonuçlandırmıyor.</translation>

@@ -49,6 +49,25 @@ private Q_SLOTS:
         QCOMPARE(m_lab->sql(stored), version);
     }
 
+    void anUnknownPaymentMethodGetsAWarning()
+    {
+        const std::string secret = m_lab->file("secret", kApiSecret);
+        for (const auto& [methods, unknown] :
+             {std::pair("card,sepa,zip,idael"s, "sepa, idael;"s), {"acss_debit,zip", ""}})
+            for (Texts words :
+                 {Texts{"add", "--kind", "stripe", "--url", m_lab->bankUrl(), "--secret-file", secret}, Texts{"set"}}) {
+                words.insert(words.begin(), {"admin", "provider"});
+                words.insert(words.end(), {"--name", methods.substr(0, 4), "--payment-methods", methods});
+                std::string errors;
+                QCOMPARE(m_lab->tekild(words, &errors).exitCode, 0);
+                QVERIFY2((errors.find("payment methods: " + unknown) == std::string::npos) == unknown.empty(),
+                         errors.c_str());
+            }
+        QCOMPARE(m_lab->owner(R"(select (tekil.preview_setup('change_provider', 'stripe', null,)"
+                              R"( '{"change":"set","paymentMethods":"sepa"}')).warnings)"),
+                 R"(["unknown_payment_method"])"s);
+    }
+
     void addingIyzicoNamesTheStepThatEventsNeed()
     {
         QVERIFY(add("turkey", "iyzico").find("enable webhook signatures") != std::string::npos);

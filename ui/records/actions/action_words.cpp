@@ -560,6 +560,10 @@ QString warningWords(const QString& code)
          QT_TRANSLATE_NOOP("ActionWords",
                            "This is another merchant's account or wallet. Both will be able to spend its money.")},
         {"shared_account", QT_TRANSLATE_NOOP("ActionWords", "Another merchant can debit this account too.")},
+        {"unknown_payment_method",
+         QT_TRANSLATE_NOOP(
+             "ActionWords",
+             "A payment method is unknown. If Stripe does not know it either, it refuses every checkout.")},
         {"other_merchants_provider",
          QT_TRANSLATE_NOOP("ActionWords",
                            "Another merchant uses this provider. Both will charge through the same provider account.")},

@@ -268,11 +268,15 @@ as $$
 declare
     done record := tekil.apply_setup_now(kind, object_id, amount_minor, change, secret, gen_random_uuid(), made_by);
     is_repeat constant boolean := done.answer ->> 'code' = 'no_change';
+    unknown_methods constant text := tekil.unknown_payment_methods(change ->> 'paymentMethods');
 begin
     if is_repeat and kind in ('change_merchant', 'change_provider') then -- it prints the same number as the first
         done.answer := jsonb_set(done.answer, '{facts}', (
             select jsonb_build_object(e.noun || 'Id', e.settings -> (e.noun || 'Id'))
               from tekil.setup_entry e where e.noun = replace(kind, 'change_', '') and e.id = object_id));
+    end if;
+    if unknown_methods is not null and done.answer ->> 'code' in ('done', 'no_change') then
+        done.answer := jsonb_set(done.answer, '{facts,unknownMethods}', to_jsonb(unknown_methods));
     end if;
     -- Three commands are logged even if they change nothing.
     if done.act is not null or is_repeat and act in ('merchant.grant', 'merchant.webhook', 'provider.settlement') then

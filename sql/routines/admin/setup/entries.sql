@@ -133,6 +133,7 @@ begin
         details := jsonb_build_object('before', fields, 'after', '{"customerId":null}'::jsonb);
     end if;
     warnings := to_jsonb(array_remove(array[
+        case when tekil.unknown_payment_methods(fields ->> 'paymentMethods') is not null then 'unknown_payment_method' end,
         case when change = 'erase_customer' then
             (select 'wallet_has_balance' from tekil.customer_data((known ->> 'merchantId')::bigint, fields ->> 'customerId') d
                join tekil.account_balance b on b.account_id = any (d.wallets) and b.available_minor <> 0 limit 1) end,

@@ -236,3 +236,19 @@ create or replace function tekil.offers_checkout(kind text, features text[]) ret
 as $$
     select kind in ('stripe', 'iyzico') or kind = 'generic' and ('checkout' = any (features)) is true
 $$;
+
+-- The names in a list of payment methods that the pinned version of Stripe's API lacks; null if there are none. They
+-- get a warning, not a refusal, because Stripe adds methods. The source is allowed_payment_method_types of a session.
+create or replace function tekil.unknown_payment_methods(methods text) returns text
+    language sql immutable parallel safe
+    set search_path = pg_catalog
+as $$
+    select string_agg(m.name, ', ' order by m.place)
+      from unnest(string_to_array(methods, ',')) with ordinality m (name, place)
+     where m.name <> all (string_to_array(
+        'acss_debit affirm afterpay_clearpay alipay alma amazon_pay au_becs_debit bacs_debit bancontact billie '
+        'bizum blik boleto card cashapp crypto customer_balance eps fpx giropay grabpay ideal kakao_pay klarna '
+        'konbini kr_card link mb_way mobilepay multibanco naver_pay nz_bank_account oxxo p24 pay_by_bank payco '
+        'paynow paypal paypay payto pix promptpay revolut_pay samsung_pay satispay scalapay sepa_debit sequra '
+        'sofort sunbit swish twint upi us_bank_account wechat_pay wero zip', ' '))
+$$;
