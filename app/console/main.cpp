@@ -3,6 +3,7 @@
 #include "app/console/display.h"
 #include "app/console/display_loss.h"
 #include "app/console/engine/console_engine.h"
+#include "core/base/log.h"
 #include "tekil_version.h"
 #include "ui/pages/all_pages.h"
 #include "ui/shell/alarm_notifier.h"
@@ -158,6 +159,7 @@ int main(int argc, char** argv)
         sigaddset(&signals, one);
     pthread_sigmask(SIG_BLOCK, &signals, nullptr);
     spdlog::set_default_logger(spdlog::stderr_logger_mt("console"));
+    tekil::logging::configure(*spdlog::default_logger());
 
     int qtArguments = 1;
     QApplication app(qtArguments, argv);

@@ -7,7 +7,6 @@
 #include "tekil_version.h"
 
 #include <CLI/CLI.hpp>
-#include <spdlog/pattern_formatter.h>
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
@@ -39,24 +38,10 @@ struct Options : Settings {
 };
 using Command = std::function<int()>;
 
-// %* in a pattern: the line's text as a JSON string with its quotes.
-class JsonText : public spdlog::custom_flag_formatter {
-public:
-    void format(const spdlog::details::log_msg& message, const std::tm&, spdlog::memory_buf_t& out) override
-    {
-        const std::string text = quoteJson({message.payload.data(), message.payload.size()});
-        out.append(text.data(), text.data() + text.size());
-    }
-    std::unique_ptr<spdlog::custom_flag_formatter> clone() const override { return std::make_unique<JsonText>(); }
-};
-
-void setUpLog(bool json)
+void setUpLog(const Settings& settings)
 {
     auto logger = spdlog::stderr_logger_mt("tekild");
-    auto formatter = std::make_unique<spdlog::pattern_formatter>(spdlog::pattern_time_type::utc);
-    formatter->add_flag<JsonText>('*').set_pattern(
-        json ? R"({"at":"%Y-%m-%dT%H:%M:%S.%eZ","level":"%l","pid":%P,"text":%*})" : "%Y-%m-%dT%H:%M:%S.%eZ %^%l%$ %v");
-    logger->set_formatter(std::move(formatter));
+    logging::configure(*logger, settings.logJson ? logging::Format::Json : logging::Format::Text, settings.logLevel);
     spdlog::set_default_logger(std::move(logger));
 }
 
@@ -353,7 +338,7 @@ int main(int argc, char** argv)
     }
     if (const auto read = settings.read(); !read)
         return usage(read.error().detail);
-    setUpLog(options.logJson);
+    setUpLog(options);
     if (app.count("--dsn") > 0 && db::withoutPassword(options.target.dsn).hadPassword)
         spdlog::warn(
             "a password in --dsn can be seen by others on this machine; use TEKIL_DSN, a service file or PGPASSFILE");

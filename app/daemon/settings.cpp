@@ -76,6 +76,15 @@ Setting::Value listValue(std::vector<std::string>& target, const std::string& sh
             }};
 }
 
+Setting::Value levelValue(logging::Level& target)
+{
+    return {Setting::Type::Text, "LEVEL=info", [&target](const std::string& text) {
+                const auto level = logging::levelFromName(text);
+                target = level.value_or(target);
+                return require(level.has_value(), "use debug, info, warning, error or critical");
+            }};
+}
+
 Setting::Value proxyValue(messages::Proxy& target)
 {
     return {Setting::Type::Text, "URL", [&target](const std::string& text) -> Result<void> {
@@ -168,6 +177,8 @@ std::vector<Setting> settingsTable(Settings& settings)
          "During a rotation: the previous key, which only decrypts"},
         {"json", Global, switchValue(settings.json), "Prints results as JSON"},
         {"log_json", Global, switchValue(settings.logJson), "Logs JSON lines"},
+        {"log_level", Global, levelValue(settings.logLevel),
+         "The lowest level that is logged: debug, info, warning, error or critical"},
         {"listen", Run, textValue(run.listen, "ADDRESS"), "Address of the merchant API; port 0 picks a free one"},
         {"admin_listen", Run, textValue(run.adminListen, "ADDRESS"), "Address of /healthz, /readyz and /metrics"},
         {"roles", Run, listValue(run.roles, "{" + CLI::detail::join(engine::roleNames()) + "}", checkRole),

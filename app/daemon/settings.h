@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/daemon/commands.h"
+#include "core/base/log.h"
 
 #include <functional>
 
@@ -13,6 +14,7 @@ struct Settings {
     RunOptions run;
     bool json = false;
     bool logJson = false;
+    logging::Level logLevel = logging::Level::Info;
 };
 
 struct Setting {

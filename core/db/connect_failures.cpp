@@ -38,4 +38,12 @@ std::optional<std::string> repeatedConnectFailure(std::chrono::nanoseconds after
     return failures.times.front() > after ? std::optional(failures.lastDetail) : std::nullopt;
 }
 
+void logFailure(std::string_view what, const Error& error, logging::Level level)
+{
+    const bool isLost = (error.code == ErrorCode::DatabaseUnavailable || error.code == ErrorCode::CommitInDoubt)
+                        && (error.sqlState.empty() || error.sqlState.starts_with("08")
+                            || error.sqlState.starts_with("57P"));
+    logging::write(isLost ? logging::Level::Debug : level, std::string(what) + ": " + error.detail);
+}
+
 } // namespace tekil::db

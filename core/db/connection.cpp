@@ -544,12 +544,12 @@ bool Connection::healthy() const
 Result<void> Connection::reconnect()
 {
     Result<void> connected = m_wire->connect();
-    if (!connected)
-        noteConnectFailure(connected.error().detail);
     if (connected && m_wire->settings.preflight)
         connected = m_wire->settings.preflight(*this);
-    if (!connected)
+    if (!connected) {
+        noteConnectFailure(connected.error().detail);
         m_wire->disconnect();
+    }
     return connected;
 }
 

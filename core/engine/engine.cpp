@@ -8,6 +8,7 @@
 #include "core/db/compatibility.h"
 #include "core/db/preflight.h"
 #include "core/engine/connection_budget.h"
+#include "core/engine/database_log.h"
 #include "core/engine/health.h"
 #include "core/engine/open_files.h"
 #include "core/engine/process_series.h"
@@ -45,6 +46,7 @@ using namespace std::chrono_literals;
 
 constexpr auto kHeartbeat = 1s;
 constexpr auto kHeartbeatLimit = 4s;
+constexpr auto kDatabaseLook = 500ms;
 constexpr auto kReadyWait = 3s; // start() returns after it even if the engine is not ready
 constexpr int kBeatsToTell = 10;
 constexpr std::size_t kOwnFiles = 512; // the database, providers, logs
@@ -107,6 +109,13 @@ struct Engine::Impl {
                 health.checkHost();
                 return tellRefusals();
             }));
+        ownTasks.add(std::make_unique<jobs::PeriodicTask>(
+            jobs::PeriodicTask::Options{.name = "database log", .period = kDatabaseLook, .scheduler = jobs::timers()},
+            [this] {
+                if (hasStarted && !drained)
+                    databaseLog.note(databaseProblem(), bootTime());
+                return Result<void>();
+            }));
         ownTasks.add(makeUpkeep(background, options.intervals.upkeep, std::move(sealer), health));
         ownTasks.add(makeLedgerCheck(options.dsn, niceness, instance));
         ownTasks.add(std::make_unique<jobs::DatabaseTask>(
@@ -147,11 +156,13 @@ struct Engine::Impl {
     const std::unique_ptr<messages::Broker> broker;
     const Uuid instance = Uuid::next();
     std::atomic<std::chrono::nanoseconds> relayPausedUntil{};
+    std::atomic<bool> hasStarted = false;
     std::atomic<bool> drained = false;
     std::atomic<bool> registered = false;
     std::atomic<std::int64_t> heardAt = 0; // bootTime() of the last heartbeat that was written
     std::atomic<int> beats = 0;
     bool secretsJustChecked = false; // the start found nothing left for the task's first run
+    DatabaseLog databaseLog;
     std::string toldRefusals;
     std::string toldStates; // of the chores' thread
     jobs::ConnectionPool background;
@@ -493,6 +504,7 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
     impl->roleTasks.start();
     for (const auto end = bootTime() + kReadyWait; !impl->databaseUp() && bootTime() < end;)
         std::this_thread::sleep_for(5ms);
+    impl->hasStarted = true;
     return std::unique_ptr<Engine>(new Engine(std::move(impl)));
 }
 

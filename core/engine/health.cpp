@@ -1,6 +1,7 @@
 #include "core/engine/health.h"
 
 #include "core/base/clock.h"
+#include "core/base/log.h"
 #include "core/db/connect_failures.h"
 #include "core/db/timeouts.h"
 #include "core/engine/connection_budget.h"
@@ -58,7 +59,8 @@ void Health::set(const std::string& kind, HealthProblem problem)
     if (known.cause == problem.cause)
         return;
     if (!problem.cause.empty())
-        spdlog::log(problem.priority == 1 ? spdlog::level::critical : spdlog::level::err, "{}", problem.detail);
+        logging::write(problem.priority == 1 ? logging::Level::Critical : logging::Level::Error, problem.detail,
+                       {.alarm = kind});
     known = std::move(problem);
     m_hasChanged = true;
 }

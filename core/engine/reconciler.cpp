@@ -1,5 +1,6 @@
 #include "core/engine/reconciler.h"
 
+#include "core/db/connect_failures.h"
 #include "core/reconciliation/import/file_effects.h"
 #include "core/reconciliation/import/import_transaction.h"
 #include "core/reconciliation/import/settlement_import.h"
@@ -23,14 +24,14 @@ Result<jobs::NextRun> applySettlementEffects(db::Connection& connection, Uuid in
 {
     constexpr std::chrono::milliseconds kPause{20}; // between batches, to leave room for payments
     if (const auto matched = connection.run(sql::settlement::matchLateAliases); !matched)
-        spdlog::warn("settlement lines could not be matched by their aliases: {}", matched.error().detail);
+        db::logFailure("settlement lines could not be matched by their aliases", matched.error());
     if (const auto queued = connection.run(sql::disputes::retryEarly); !queued)
-        spdlog::warn("early dispute events could not be queued again: {}", queued.error().detail);
+        db::logFailure("early dispute events could not be queued again", queued.error());
     if (const auto followed = connection.run(sql::disputes::followWaiting, db::Params().add(instance)); !followed)
-        spdlog::warn("waiting disputes could not be applied: {}", followed.error().detail);
+        db::logFailure("waiting disputes could not be applied", followed.error());
     const auto discarded = reconciliation::discardAbandonedImport(connection);
     if (!discarded)
-        spdlog::warn("an unfinished settlement import could not be deleted: {}", discarded.error().detail);
+        db::logFailure("an unfinished settlement import could not be deleted", discarded.error());
     const bool isDiscarding = discarded && *discarded;
     const auto applied = reconciliation::applyConsequences(connection, instance);
     // The hidden matches of that import may be in the way.

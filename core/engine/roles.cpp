@@ -123,7 +123,7 @@ void addUploads(const RoleContext& context, jobs::TaskGroup& tasks, int niceness
         }
         return more ? Result<void>() : more.error();
     };
-    jobs::PeriodicTask::Options options{.name = "jobs", .period = 500ms, .niceness = niceness, .startsAtOnce = true};
+    jobs::PeriodicTask::Options options{.name = "uploads", .period = 500ms, .niceness = niceness, .startsAtOnce = true};
     options.onHold = [uploads] { uploads->stop(); };
     tasks.add(std::make_unique<jobs::PeriodicTask>(options, work));
 }

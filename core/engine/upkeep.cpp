@@ -1,6 +1,7 @@
 #include "core/engine/upkeep.h"
 
 #include "core/admin/setup/accounts.h"
+#include "core/base/log.h"
 #include "core/db/timeouts.h"
 #include "core/jobs/backend_priority.h"
 #include "sql_queries.h"
@@ -74,7 +75,10 @@ Result<jobs::NextRun> checkLedger(Uuid instance, std::int64_t& lastProblems, db:
         return sumClosedDays(connection);
     const std::int64_t problems = rows->int64(0, 0);
     if (problems > 0 && problems != lastProblems)
-        spdlog::critical("ledger integrity check failed: {} problems, the first: {}", problems, rows->text(0, 1));
+        logging::write(
+            logging::Level::Critical,
+            fmt::format("ledger integrity check failed: {} problems, the first: {}", problems, rows->text(0, 1)),
+            {.alarm = "books"});
     else if (problems == 0 && lastProblems > 0)
         spdlog::info("ledger integrity check passes again");
     lastProblems = problems;
@@ -93,7 +97,7 @@ std::unique_ptr<jobs::PeriodicTask> makeUpkeep(jobs::ConnectionPool& pool, std::
 
 std::unique_ptr<jobs::PeriodicTask> makeLedgerCheck(const std::string& dsn, int niceness, Uuid instance)
 {
-    jobs::DatabaseTask::Options options{.name = "books", .period = kLook, .dsn = dsn, .niceness = niceness};
+    jobs::DatabaseTask::Options options{.name = "ledger check", .period = kLook, .dsn = dsn, .niceness = niceness};
     options.settings = checkSettings();
     options.cancelsAtShutdown = true;
     return std::make_unique<jobs::DatabaseTask>(options, std::bind_front(checkLedger, instance, std::int64_t{0}));

@@ -1,51 +1,27 @@
 #include "core/http/request_log.h"
 
 #include "core/base/json.h"
-#include "core/base/uuid.h"
-
-#include <spdlog/spdlog.h>
 
 namespace tekil::http {
 
-namespace {
-
-constexpr std::size_t kLongestText = 200;
-
-// Client text must not forge a log line.
-std::string loggable(std::string_view text)
+void RequestLog::identify(Response& response, std::string_view request, logging::Fields fields)
 {
-    std::string safe(text.substr(0, kLongestText));
-    for (char& c : safe)
-        c = c >= ' ' && c <= '~' ? c : '?';
-    return safe;
-}
-
-} // namespace
-
-void RequestLog::identify(Response& response, std::string_view request)
-{
+    constexpr std::size_t kLongestText = 200; // of the path and of the detail, which a client can choose
     const std::string id = "req_" + Uuid::next().text();
     response.headers.add("Request-Id", id);
-    if (response.status < 400 || response.status == 402) // a decline is an outcome
+    if (!isError(response.status))
         return;
-    const int count = countError(response.status);
-    if (count == kLinesPerMinute + 1)
-        spdlog::info("further {} responses are not logged for up to a minute", response.status);
-    if (count > kLinesPerMinute)
+    const auto level = response.status >= 500 ? logging::Level::Warning : logging::Level::Info;
+    const std::string status = std::to_string(response.status);
+    if (!m_limit.admits(status + " responses", level))
         return;
-    const auto problem = parseJson(response.body);
-    spdlog::info("{} {}: {} {}", id, request.empty() ? "unread request" : loggable(request), response.status,
-                 problem ? problem->at("type").text + " " + loggable(problem->at("detail").text) : "");
-}
-
-int RequestLog::countError(int status)
-{
-    const auto now = std::chrono::steady_clock::now();
-    const std::lock_guard lock(m_mutex);
-    Window& window = m_windows[status];
-    if (now >= window.end)
-        window = {.end = now + std::chrono::minutes(1)};
-    return ++window.count;
+    std::string text = std::string(request.empty() ? "unread request" : request.substr(0, kLongestText)) + ": "
+                       + status;
+    if (const auto problem = parseJson(response.body))
+        text += " " + problem->at("type").text + " " + problem->at("detail").text.substr(0, kLongestText);
+    fields.request = id;
+    fields.status = response.status;
+    logging::write(level, text, fields);
 }
 
 } // namespace tekil::http

@@ -1,32 +1,20 @@
 // Gives each response a Request-Id, and logs error responses with theirs.
 #pragma once
 
+#include "core/base/log.h"
 #include "core/http/message.h"
-
-#include <chrono>
-#include <map>
-#include <mutex>
 
 namespace tekil::http {
 
 class RequestLog {
 public:
-    // For each status, so that a flood of one kind neither fills the disk nor hides another.
-    static constexpr int kLinesPerMinute = 60;
-
     // `request` is the method and the path, or empty if it could not be read. Callable from any thread.
-    void identify(Response& response, std::string_view request);
+    void identify(Response& response, std::string_view request, logging::Fields fields);
+
+    static bool isError(int status) { return status >= 400 && status != 402; } // a decline is an outcome
 
 private:
-    struct Window {
-        std::chrono::steady_clock::time_point end;
-        int count = 0;
-    };
-
-    int countError(int status);
-
-    std::mutex m_mutex;
-    std::map<int, Window> m_windows; // by status
+    logging::Limit m_limit; // for each status
 };
 
 } // namespace tekil::http

@@ -137,7 +137,7 @@ public:
     Clock::rep since() const { return m_since; }
     void trust() { m_trusted = true; }
     void evict();
-    void answer(Response response);
+    void answer(Response response, const logging::Fields& fields = {});
     void answerDropped();
     void cut(Responder::Cut how);
     void drain();
@@ -159,7 +159,7 @@ private:
     void takeCiphertext(std::string_view bytes);
     void feed(std::string_view bytes);
     void handle();
-    Response identified(Response response, std::string_view request = {}) const;
+    Response identified(Response response, std::string_view request = {}, logging::Fields fields = {}) const;
     void refuse(ProblemType type, std::string_view detail);
     void write(std::string bytes, After after);
     void writeSome();
@@ -208,11 +208,11 @@ struct Responder::State {
     std::atomic<bool> answered = false;
 };
 
-bool Responder::answer(Response response) const
+bool Responder::answer(Response response, const logging::Fields& fields) const
 {
     if (m_state->answered.exchange(true))
         return false;
-    m_state->session->answer(std::move(response));
+    m_state->session->answer(std::move(response), fields);
     return true;
 }
 
@@ -418,14 +418,17 @@ void Session::handle()
         m_server->inHandler.notify_all();
 }
 
-Response Session::identified(Response response, std::string_view request) const
+Response Session::identified(Response response, std::string_view request, logging::Fields fields) const
 {
-    if (m_server->options.hasRequestIds)
-        m_server->requestLog.identify(response, request);
+    if (!m_server->options.hasRequestIds)
+        return response;
+    const std::string client = RequestLog::isError(response.status) ? m_remote.address().to_string() : "";
+    fields.client = client;
+    m_server->requestLog.identify(response, request, fields);
     return response;
 }
 
-void Session::answer(Response response)
+void Session::answer(Response response, const logging::Fields& fields)
 {
     if (!headersAreClean(response.headers)) {
         spdlog::error("http: a response had a malformed header and was replaced by 500");
@@ -436,7 +439,7 @@ void Session::answer(Response response)
     const Persistence persistence = closes        ? Persistence::Close
                                     : m_oldClient ? Persistence::KeepAliveOldClient
                                                   : Persistence::KeepAlive;
-    std::string bytes = responseBytes(identified(std::move(response), m_request), persistence, m_withBody);
+    std::string bytes = responseBytes(identified(std::move(response), m_request, fields), persistence, m_withBody);
     asio::dispatch(m_socket.get_executor(), [self = shared_from_this(), bytes = std::move(bytes), closes]() mutable {
         if (self->m_phase == Phase::Handling)
             self->write(std::move(bytes), closes ? After::Linger : After::NextRequest);

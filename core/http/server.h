@@ -1,6 +1,7 @@
 // The HTTP/1.1 server: bounded in everything, ten thousand connections on a few threads.
 #pragma once
 
+#include "core/base/log.h"
 #include "core/base/result.h"
 #include "core/http/loop.h"
 #include "core/http/message.h"
@@ -23,7 +24,8 @@ class Session;
 class Responder {
 public:
     // True: this call answers. False: it was answered before, and nothing happens.
-    bool answer(Response response) const;
+    // An error response is logged with these fields.
+    bool answer(Response response, const logging::Fields& fields = {}) const;
 
     // The client is known: its connection is not closed to make room for others.
     void trust() const;

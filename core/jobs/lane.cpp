@@ -1,5 +1,6 @@
 #include "core/jobs/lane.h"
 
+#include "core/db/connect_failures.h"
 #include "core/jobs/job_connection.h"
 #include "sql_queries.h"
 
@@ -165,7 +166,7 @@ Result<void> LaneCore::persist(const Attempt& attempt, std::size_t rows,
         if (m_stopping || !(conflict || (away && patient)))
             return done;
         if (away && wait == kFirstPause)
-            spdlog::warn("{}: the database is unavailable, retrying: {}", m_options.name, done.error().detail);
+            db::logFailure("the worker \"" + m_options.name + "\" failed and is retrying", done.error());
         pause(wait);
         wait = std::min(wait * 2, kLongestPause);
     }

@@ -1,7 +1,8 @@
 #include "core/jobs/periodic_task.h"
 
+#include "core/db/connect_failures.h"
+
 #include <pthread.h>
-#include <spdlog/spdlog.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -58,7 +59,7 @@ void PeriodicTask::logOutcome(const Result<void>& outcome, std::string& lastFail
 {
     const std::lock_guard lock(m_scheduler->m_mutex);
     if (!outcome && outcome.error().detail != lastFailure && !m_stopping)
-        spdlog::warn("{} task failed and will be retried: {}", m_options.name, outcome.error().detail);
+        db::logFailure("the task \"" + m_options.name + "\" failed and will be retried", outcome.error());
     lastFailure = outcome ? std::string() : outcome.error().detail;
 }
 

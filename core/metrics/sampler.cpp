@@ -1,5 +1,6 @@
 #include "core/metrics/sampler.h"
 
+#include "core/base/log.h"
 #include "core/db/preflight.h"
 #include "sql_queries.h"
 
@@ -250,9 +251,12 @@ Result<void> Sampler::evaluateAlarms(const sql::Statement& statement)
     const auto changes = m_connection.run(statement, moment());
     if (!changes)
         return changes.error();
-    for (int row = 0; row < changes->count(); ++row)
-        spdlog::log(changes->text(row, 0) == "raised" ? spdlog::level::warn : spdlog::level::info,
-                    "alarm {}: {} (priority {})", changes->text(row, 0), changes->text(row, 1), changes->int64(row, 2));
+    for (int row = 0; row < changes->count(); ++row) {
+        const std::string_view change = changes->text(row, 0), name = changes->text(row, 1);
+        logging::write(change == "raised" ? logging::Level::Warning : logging::Level::Info,
+                       fmt::format("alarm {}: {} (priority {})", change, name, changes->int64(row, 2)),
+                       {.alarm = name, .subject = changes->text(row, 3)});
+    }
     if (changes->count() == 0)
         return {};
     const auto notified = m_connection.run(sql::engine::doorbell, {}, db::Mode::Reads);

@@ -2,6 +2,7 @@
 
 #include "core/base/clock.h"
 #include "core/base/fault.h"
+#include "core/base/log.h"
 #include "core/providers/adapters.h"
 #include "core/providers/answer_rules.h"
 #include "core/providers/backoff_rules.h"
@@ -188,15 +189,20 @@ void Sender::record(const CallPurpose& purpose, const ChargeOutcome& outcome, st
     if (!m_adapter->kind().limitsEachEndpoint)
         endpoint = {};
     if (!endpoint.empty() && outcome.backoff == BreakerCause::RateLimited && !m_gate->pauses().contains(endpoint))
-        spdlog::warn("provider {}: rate limit exceeded, pausing {}", row().name, endpoint);
+        logging::write(logging::Level::Warning,
+                       fmt::format("provider {}: rate limit exceeded, pausing {}", row().name, endpoint),
+                       {.provider = row().name});
     if (m_gate->ended(purpose, outcome, duration, endpoint))
         logOpenedBreaker(outcome.httpStatus ? "HTTP " + std::to_string(*outcome.httpStatus) : "no response");
 }
 
 void Sender::logOpenedBreaker(std::string_view error) const
 {
-    spdlog::warn("provider {}: circuit breaker open for {} s ({}, {})", row().name,
-                 std::chrono::ceil<std::chrono::seconds>(m_gate->opensIn()).count(), nameOf(m_gate->cause()), error);
+    logging::write(logging::Level::Warning,
+                   fmt::format("provider {}: circuit breaker open for {} s ({}, {})", row().name,
+                               std::chrono::ceil<std::chrono::seconds>(m_gate->opensIn()).count(),
+                               nameOf(m_gate->cause()), error),
+                   {.provider = row().name});
 }
 
 } // namespace tekil::providers

@@ -4,6 +4,7 @@
 #include "app/console/engine/workspace_settings.h"
 #include "core/admin/setup/changes.h"
 #include "core/admin/workspace/secrets_key.h"
+#include "core/base/log.h"
 #include "core/engine/roles.h"
 #include "core/payments/recovery/left_behind.h"
 #include "tekil_version.h"
@@ -35,7 +36,7 @@ void logInto(const std::filesystem::path& directory)
     std::filesystem::create_directories(directory / "log", failed);
     try {
         auto logger = spdlog::rotating_logger_mt("tekil", (directory / "log" / "tekil.log").string(), 8 << 20, 4);
-        logger->set_pattern("%Y-%m-%dT%H:%M:%S.%eZ %l %v", spdlog::pattern_time_type::utc);
+        logging::configure(*logger);
         logger->flush_on(spdlog::level::info);
         spdlog::set_default_logger(std::move(logger));
     } catch (const spdlog::spdlog_ex& error) {

@@ -4,8 +4,6 @@
 #include "core/http/problem.h"
 #include "core/payments/pipeline/saved_method.h"
 
-#include <spdlog/spdlog.h>
-
 namespace tekil::api {
 
 namespace {
@@ -73,6 +71,11 @@ http::Response responseOf(const Response& result, const std::string& location, c
     return http::problem(ProblemType::Internal, "");
 }
 
+std::string_view keyOf(const Exchange& exchange)
+{
+    return exchange.postKey && *exchange.postKey ? std::string_view(**exchange.postKey) : std::string_view();
+}
+
 void countRefusal(const Exchange& exchange, ProblemType type, const Response& result)
 {
     if (!exchange.postKey)
@@ -83,7 +86,7 @@ void countRefusal(const Exchange& exchange, ProblemType type, const Response& re
          .merchant = exchange.merchant.name,
          .cause = row.name,
          .httpStatus = row.status,
-         .key = *exchange.postKey ? std::string_view(**exchange.postKey) : std::string_view(),
+         .key = keyOf(exchange),
          .detail = row.status < 500 ? std::string_view(result.error.detail) : std::string_view(),
          .providerId = result.refusingProvider,
          .providerCause = result.providerCause});
@@ -91,13 +94,13 @@ void countRefusal(const Exchange& exchange, ProblemType type, const Response& re
 
 } // namespace
 
-void Exchange::reply(http::Response response) const
+void Exchange::reply(http::Response response, Uuid operation) const
 {
     if (const auto status = static_cast<std::size_t>(response.status); status < statusCounts.size())
         ++statusCounts[status];
     if (paymentReceivedAt)
         pipeline.context().traffic.recorder().responded(merchant.id, bootTime() - *paymentReceivedAt);
-    responder.answer(std::move(response));
+    responder.answer(std::move(response), {.merchant = merchant.name, .key = keyOf(*this), .operation = operation});
 }
 
 void Exchange::respond(const Response& result, const std::string& location) const
@@ -112,20 +115,21 @@ void Exchange::respond(const Response& result, const std::string& location) cons
         countRefusal(*this, ProblemType::CaptureExceeds, result);
     else if (result.kind == Response::Kind::Paused)
         countRefusal(*this, ProblemType::OutgoingPaused, result);
-    reply(responseOf(result, location, pipeline.context().options.secretsKey));
+    reply(responseOf(result, location, pipeline.context().options.secretsKey), result.operationId);
 }
 
 void Exchange::refuse(const Error& error) const
 {
-    spdlog::debug("refused: {}: {}", nameOf(error.code), error.detail);
     respond({.kind = Response::Kind::Refused, .error = error});
 }
 
 void Exchange::refuseDuplicate(const std::string& location, const std::string& detail, JsonWriter members) const
 {
     const std::string object = members.member("location", location).take();
+    const auto first = Uuid::fromText(location.substr(location.rfind('/') + 1));
     reply(http::problem(ProblemType::DuplicateOperation, detail,
-                        {.members = object.substr(1, object.size() - 2), .headers = {{"Location", location}}}));
+                        {.members = object.substr(1, object.size() - 2), .headers = {{"Location", location}}}),
+          first ? *first : Uuid());
 }
 
 jobs::Chore Exchange::own(jobs::Chore chore) const

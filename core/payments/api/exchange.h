@@ -20,7 +20,7 @@ struct Exchange {
     Merchant merchant = {};
     std::optional<Result<std::string>> postKey = {}; // the idempotency key of a POST to a known route
 
-    void reply(http::Response response) const;
+    void reply(http::Response response, Uuid operation = {}) const; // the log names the operation of an error
     // By the response table of docs/integration.md.
     void respond(const operations::Response& result, const std::string& location = {}) const;
     void refuse(const Error& error) const;

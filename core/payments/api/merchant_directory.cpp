@@ -71,6 +71,7 @@ void MerchantDirectory::read(const Sha256& hash, OnMerchant onMerchant)
             entry.known = rows->count() == 1;
             if (entry.known) {
                 entry.merchant = {rows->int64(0, 1), std::string(rows->text(0, 2)), rows->boolean(0, 5)};
+                m_pipeline.context().log.rememberMerchant(entry.merchant.id, entry.merchant.name);
                 entry.disabled = rows->boolean(0, 3);
                 entry.ratePerSecond = rows->int64(0, 4);
             }

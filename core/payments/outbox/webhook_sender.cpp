@@ -1,6 +1,7 @@
 #include "core/payments/outbox/webhook_sender.h"
 
 #include "core/base/fault.h"
+#include "core/base/log.h"
 #include "core/db/arguments.h"
 #include "core/payments/outbox/webhook_signature.h"
 #include "core/payments/pipeline/batch.h"
@@ -147,8 +148,9 @@ Result<void> WebhookSender::disableGoneEndpoints(db::Connection& connection) con
         if (!disabled)
             return disabled.error();
         if (disabled->count() > 0)
-            spdlog::error("the webhook endpoint of {} returned 410 and is disabled; its events are kept",
-                          disabled->text(0, 0));
+            logging::write(logging::Level::Error,
+                           "the webhook endpoint returned 410 and is disabled; its events are kept",
+                           {.merchant = disabled->text(0, 0)});
     }
     return {};
 }
@@ -170,7 +172,8 @@ Result<void> WebhookSender::noteErrors(db::Connection& connection) const
         if (!changed)
             return changed.error();
         if (const auto& error = result->error; error && changed->count() > 0 && !attempt.wasEndpointFailing)
-            spdlog::warn("webhooks to {} are failing: {}", changed->text(0, 0), *error);
+            logging::write(logging::Level::Warning, "webhooks are failing: " + *error,
+                           {.merchant = changed->text(0, 0)});
     }
     return {};
 }

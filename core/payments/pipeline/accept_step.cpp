@@ -1,10 +1,9 @@
 #include "core/payments/pipeline/accept_step.h"
 
 #include "core/base/fault.h"
+#include "core/db/connect_failures.h"
 #include "core/db/timeouts.h"
 #include "sql_queries.h"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -105,7 +104,7 @@ Result<void> AcceptStep::run(db::Connection& connection, Batch& batch)
 
 void AcceptStep::fail(const Batch& batch, const Error& error)
 {
-    spdlog::error("claims could not be accepted: {}", error.detail);
+    db::logFailure("claims could not be accepted", error, logging::Level::Error);
     for (const OperationPtr& operation : batch) {
         const std::string kind(nameOf(operation->request().kind));
         if (error.code == ErrorCode::ConstraintViolated)
@@ -241,8 +240,9 @@ void AcceptStep::dropClaim(const OperationPtr& operation, std::string_view why, 
         operation->respond(response);
         return {};
     };
-    const auto failed = [operation](const Error& error) {
-        spdlog::warn("claim {} remains until its lease expires: {}", operation->id.text(), error.detail);
+    const auto failed = [this, operation](const Error& error) {
+        m_context.log.write(m_flow, logging::Level::Warning, "remaining claims",
+                            "the claim remains until its lease expires: " + error.detail, LogSubject::of(*operation));
         operation->respond(refused(ErrorCode::Overloaded, "the request is being processed; retry"));
     };
     m_flow.defer({drop, failed});

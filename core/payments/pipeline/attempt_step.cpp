@@ -1,9 +1,8 @@
 #include "core/payments/pipeline/attempt_step.h"
 
 #include "core/base/fault.h"
+#include "core/db/connect_failures.h"
 #include "sql_queries.h"
-
-#include <spdlog/spdlog.h>
 
 #include <limits>
 
@@ -71,7 +70,7 @@ Result<void> AttemptStep::run(db::Connection& connection, Batch& batch)
 
 void AttemptStep::fail(const Batch& batch, const Error& error)
 {
-    spdlog::error("attempts could not be opened: {}", error.detail);
+    db::logFailure("attempts could not be opened", error, logging::Level::Error);
     const bool isOver = error.code == ErrorCode::DatabaseUnavailable || error.code == ErrorCode::CommitInDoubt;
     for (const OperationPtr& operation : batch)
         notOpened(operation, isOver ? Stage::Pending : Stage::Retry);

@@ -5,8 +5,6 @@
 #include "core/providers/adapters.h"
 #include "sql_queries.h"
 
-#include <spdlog/spdlog.h>
-
 namespace tekil::operations {
 
 namespace {
@@ -155,11 +153,13 @@ Result<void> ClaimStep::run(db::Connection& connection, Batch& batch)
 void ClaimStep::fail(const Batch& batch, const Error& error)
 {
     const bool isInvalid = error.code == ErrorCode::ConstraintViolated;
-    if (isInvalid)
-        spdlog::warn("a request was refused by the database: {}", error.detail);
-    for (const OperationPtr& operation : batch)
+    for (const OperationPtr& operation : batch) {
+        if (isInvalid)
+            m_context.log.write(m_flow, logging::Level::Warning, "refusals by the database",
+                                "the database refused a request: " + error.detail, LogSubject::of(*operation));
         respond(operation, isInvalid ? refused(ErrorCode::RequestInvalid, "the database refused to store the request")
                                      : Response{.error = error});
+    }
 }
 
 Result<void> ClaimStep::replayOnly(db::Connection& connection, const Batch& batch, const Response& refusal)
@@ -210,7 +210,7 @@ Response ClaimStep::responseToRepeat(const Operation& operation, const db::Rows&
         return {.kind = Response::Kind::Expired, .operationId = first};
     m_context.note(operation, first, verdict);
     if (verdict == "mismatch")
-        return {.kind = Response::Kind::Mismatch};
+        return {.kind = Response::Kind::Mismatch, .operationId = first};
     if (verdict == "duplicate")
         return {.kind = Response::Kind::InFlight,
                 .operationId = first,

@@ -7,6 +7,7 @@
 #include "core/payments/pipeline/commit_watch.h"
 #include "core/payments/pipeline/in_flight.h"
 #include "core/payments/pipeline/key_events.h"
+#include "core/payments/pipeline/operation_log.h"
 #include "core/payments/pipeline/traffic.h"
 #include "core/providers/provider_registry.h"
 
@@ -60,7 +61,7 @@ public:
 
 struct Context {
     Context(http::Loop& eventLoop, providers::ProviderRegistry& registry, Options given)
-        : loop(eventLoop), providers(registry), options(std::move(given)), watch(options.instance)
+        : loop(eventLoop), providers(registry), options(std::move(given)), watch(options.instance), log(registry)
     {
     }
 
@@ -78,6 +79,7 @@ struct Context {
     Traffic traffic;
     CommitWatch watch;
     KeyEvents events;
+    OperationLog log;
     std::atomic<bool> isDraining = false;
 };
 

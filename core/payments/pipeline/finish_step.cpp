@@ -1,10 +1,9 @@
 #include "core/payments/pipeline/finish_step.h"
 
 #include "core/base/fault.h"
+#include "core/db/connect_failures.h"
 #include "core/db/timeouts.h"
 #include "sql_queries.h"
-
-#include <spdlog/spdlog.h>
 
 namespace tekil::operations {
 
@@ -191,6 +190,10 @@ void FinishStep::recorded(const OperationPtr& operation, const db::Rows& rows, i
     if (isLost && rows.isNull(row, State) && operation->origin != Origin::LateInquiry)
         m_context.watch.recordIsGone(operation->id);
     m_context.traffic.finished(*operation, isFinal && !isLost);
+    if (const providers::ChargeOutcome& details = operation->outcome.details;
+        !isLost && rows.text(row, State) == "Unknown" && !operation->wasUnknown)
+        m_context.log.noteUnknown(m_flow, operation->request().kind, details.code.value_or("no_outcome"),
+                                  LogSubject::of(*operation, details.httpStatus));
     if (isFinal)
         respond(operation, {.kind = Response::Kind::Final,
                             .status = static_cast<int>(rows.int64(row, Status)),
@@ -202,7 +205,7 @@ void FinishStep::recorded(const OperationPtr& operation, const db::Rows& rows, i
 
 void FinishStep::fail(const Batch& batch, const Error& error)
 {
-    spdlog::error("cannot record outcomes: {}", error.detail);
+    db::logFailure("cannot record outcomes", error, logging::Level::Error);
     for (const OperationPtr& operation : batch) {
         if (error.code == ErrorCode::ConstraintViolated && operation->outcome.kind != Outcome::Kind::Unknown) {
             operation->outcome.kind = Outcome::Kind::Unknown; // the ledger refuses the outcome, which opens a case

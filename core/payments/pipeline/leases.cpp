@@ -1,9 +1,8 @@
 #include "core/payments/pipeline/leases.h"
 
 #include "core/base/fault.h"
+#include "core/db/connect_failures.h"
 #include "sql_queries.h"
-
-#include <spdlog/spdlog.h>
 
 namespace tekil::operations {
 
@@ -31,7 +30,7 @@ void renewLeases(Context& context, Flow& flow)
             operation->isLeaseLost = true;
         return {};
     };
-    flow.defer({renew, [](const Error& error) { spdlog::warn("cannot renew leases: {}", error.detail); }});
+    flow.defer({renew, [](const Error& error) { db::logFailure("cannot renew leases", error); }});
 }
 
 void releaseLeases(const Context& context, Flow& flow, const Batch& batch)
@@ -40,8 +39,7 @@ void releaseLeases(const Context& context, Flow& flow, const Batch& batch)
         const auto done = connection.run(sql::leases::release, idsAndEpochs(batch).add(instance));
         return done ? Result<void>() : done.error();
     };
-    flow.defer({release,
-                [](const Error& error) { spdlog::warn("cannot release leases; they will expire: {}", error.detail); }});
+    flow.defer({release, [](const Error& error) { db::logFailure("cannot release leases; they will expire", error); }});
 }
 
 std::vector<Uuid> withOldLease(const Context& context)

@@ -107,6 +107,7 @@ public:
     std::int64_t epoch = 1;
     std::atomic<bool> isLeaseLost = false; // no side effect may follow
     int tries = 0; // of the current step
+    bool wasUnknown = false; // when this engine took it over
 
     // The provider call.
     struct Call {

@@ -1,9 +1,8 @@
 #include "core/payments/pipeline/pipeline.h"
 
+#include "core/db/connect_failures.h"
 #include "core/payments/pipeline/leases.h"
 #include "core/payments/pipeline/pace.h"
-
-#include <spdlog/spdlog.h>
 
 #include <thread>
 
@@ -247,10 +246,7 @@ void Pipeline::endWaits()
 void Pipeline::maintain(int tick)
 {
     renewLeases(m_context, *this);
-    const auto failed = [](const Error& error) {
-        if (error.code != ErrorCode::DatabaseUnavailable) // the worker and the heartbeat log that once
-            spdlog::warn("maintenance failed: {}", error.detail);
-    };
+    const auto failed = [](const Error& error) { db::logFailure("maintenance failed", error); };
     defer(
         {[this](db::Connection& connection) { return m_context.events.flush(connection, m_context.options.instance); },
          failed});

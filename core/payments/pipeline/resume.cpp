@@ -54,6 +54,7 @@ void resume(Context& context, Flow& flow, Resumed resumed, Stage stage)
                           : resumed.sent > 0     ? Progress::PossiblySent
                                                  : Progress::Accepted;
     operation->epoch = resumed.epoch;
+    operation->wasUnknown = resumed.wasUnknown;
     operation->attempt.number = resumed.openAttempt;
     operation->outcome = std::move(resumed.outcome);
     Operation::Call& call = operation->call;

@@ -25,6 +25,7 @@ struct Resumed {
     int spentKeys = 0; // likewise
     bool isHeld = false; // see Operation::Call
     Origin origin = Origin::Takeover;
+    bool wasUnknown = false;
 };
 
 // What to finish an attempt with when its sender is gone.

@@ -5,8 +5,6 @@
 #include "core/providers/adapters.h"
 #include "core/providers/id_time.h"
 
-#include <spdlog/spdlog.h>
-
 #include <algorithm>
 
 namespace tekil::operations {
@@ -199,6 +197,7 @@ void SendStep::inquire(const OperationPtr& operation, bool cancels)
             m_flow.advance(operation, Stage::Done);
     };
     const auto done = [this, operation, cancels](providers::InquiryOutcome result) {
+        m_context.log.noteCall(m_flow, *operation, "status inquiry", result.charge);
         result.isUnconfirmed = result.isUnconfirmed && !cancels;
         inquired(operation, std::move(result));
     };
@@ -256,6 +255,7 @@ void SendStep::followStage(const OperationPtr& operation, providers::ChargeOutco
         || !sender.adapter().kind().hidesCanceledHolds)
         return finish(operation, Outcome::of(std::move(outcome), true));
     const auto done = [this, operation, outcome](providers::InquiryOutcome cancellation) {
+        m_context.log.noteCall(m_flow, *operation, "status inquiry", cancellation.charge);
         const bool isCanceled = std::exchange(cancellation.charge.proof, Proof::Lapsed) == Proof::Captured;
         finish(operation, Outcome::of(isCanceled ? cancellation.charge : outcome, true));
     };
@@ -272,6 +272,7 @@ void SendStep::followStage(const OperationPtr& operation, providers::ChargeOutco
 void SendStep::responded(Operation& operation, const providers::ChargeOutcome& outcome, const Sender& sender)
 {
     m_context.traffic.providerResponded(operation, outcome, sender.row().name);
+    m_context.log.noteCall(m_flow, operation, nameOf(operation.request().kind), outcome);
     if (outcome.proof == Proof::NotSent && outcome.httpStatus)
         operation.call.deferredUntil = bootTime() + outcome.retryAfter.value_or(0s);
 }
@@ -279,7 +280,9 @@ void SendStep::responded(Operation& operation, const providers::ChargeOutcome& o
 void SendStep::notReached(const OperationPtr& operation, const std::string& why)
 {
     if (operation->tries == 0)
-        spdlog::warn("{} {} cannot be sent yet: {}", nameOf(operation->request().kind), operation->id.text(), why);
+        m_context.log.write(m_flow, logging::Level::Warning, "unsent operations",
+                            std::string(nameOf(operation->request().kind)) + " cannot be sent yet: " + why,
+                            LogSubject::of(*operation));
     m_context.note(*operation, operation->id, "not_sent");
     retry(operation);
 }

@@ -1,5 +1,6 @@
 #include "core/payments/recovery/event_worker.h"
 
+#include "core/db/connect_failures.h"
 #include "core/payments/pipeline/finish_step.h"
 #include "core/providers/answer_rules.h"
 #include "sql_queries.h"
@@ -96,7 +97,9 @@ void EventWorker::advance(const EventPtr& event)
     if (step.run)
         step.run = std::bind_front(thenAdvance, step.run);
     step.query.onRow = std::bind_front(thenAdvance, step.query.onRow);
-    step.failed = [id = event->id](const Error& error) { spdlog::warn("event {} must wait: {}", id, error.detail); };
+    step.failed = [id = event->id](const Error& error) {
+        db::logFailure(fmt::format("event {} must wait", id), error);
+    };
     step.placement = {.owner = event->merchantId,
                       .subject = event->paymentId ? std::hash<Uuid>()(*event->paymentId) : 0};
     std::ignore = m_lane.push(std::move(step));

@@ -2,13 +2,12 @@
 
 #include "core/base/clock.h"
 #include "core/base/fault.h"
+#include "core/db/connect_failures.h"
 #include "core/payments/pipeline/leases.h"
 #include "core/payments/pipeline/resume.h"
 #include "core/payments/recovery/recovery_rules.h"
 #include "core/payments/recovery/staged_payments.h"
 #include "sql_queries.h"
-
-#include <spdlog/spdlog.h>
 
 #include <algorithm>
 
@@ -173,9 +172,9 @@ Result<jobs::NextRun> Recovery::takeOver(db::Connection& connection)
         if (isOpen(sender))
             shut.push_back(provider);
     if (const auto asked = askFailed(connection, shut); !asked)
-        spdlog::warn("status inquiries for failed payments did not run: {}", asked.error().detail);
+        db::logFailure("status inquiries for failed payments did not run", asked.error());
     if (const auto followed = followStages(m_pipeline, connection, shut); !followed)
-        spdlog::warn("open checkouts and authorizations were not checked: {}", followed.error().detail);
+        db::logFailure("open checkouts and authorizations were not checked", followed.error());
     return jobs::NextRun(more ? kLookSoon : kLook);
 }
 
@@ -207,6 +206,7 @@ void Recovery::goOn(const db::Rows& rows, int row)
     const auto state = paymentStateFromName(rows.text(row, Status));
     TEKIL_CHECK(state.has_value());
     operations::Resumed resumed = resumedAt(rows, row);
+    resumed.wasUnknown = state == PaymentState::Unknown;
     Situation situation{.state = *state,
                         .isAccepted = rows.boolean(row, Accepted),
                         .hasOpenAttempt = resumed.openAttempt > 0,

@@ -47,6 +47,24 @@ operations::Resumed inquiryAt(const db::Rows& rows, int row)
             .origin = operations::Origin::LateInquiry};
 }
 
+Result<void> logOverdue(operations::Pipeline& pipeline, db::Connection& connection, std::string_view ids)
+{
+    enum Column : std::uint8_t { Id, Merchant, Key, Provider, Kind, Doubt };
+    const auto rows = connection.run(sql::stages::overdueUnknown, db::Params().add(ids), db::Mode::Reads);
+    if (!rows)
+        return rows.error();
+    for (int row = 0; row < rows->count(); ++row) {
+        const auto kind = operationKindFromName(rows->text(row, Kind));
+        TEKIL_CHECK(kind.has_value());
+        pipeline.context().log.noteUnknown(pipeline, *kind, rows->text(row, Doubt),
+                                           {.merchantId = rows->int64(row, Merchant),
+                                            .key = std::string(rows->text(row, Key)),
+                                            .operationId = rows->uuid(row, Id),
+                                            .providerId = rows->int64(row, Provider)});
+    }
+    return {};
+}
+
 } // namespace
 
 Result<void> followStages(operations::Pipeline& pipeline, db::Connection& connection,
@@ -62,7 +80,9 @@ Result<void> followStages(operations::Pipeline& pipeline, db::Connection& connec
         return {};
     const auto ended = connection.run(sql::stages::endOverdue,
                                       db::Params().add(kOverdueAtATime).add(context.options.instance));
-    return ended ? Result<void>() : ended.error();
+    if (!ended)
+        return ended.error();
+    return ended->int64(0, 0) > 0 ? logOverdue(pipeline, connection, ended->text(0, 1)) : Result<void>();
 }
 
 } // namespace tekil::recovery

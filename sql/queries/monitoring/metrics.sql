@@ -63,7 +63,8 @@ select tekil.roll_up_metrics($1::timestamptz)
 
 -- name: evaluate_conditions
 -- Evaluates the state alarms when they are due and returns those that were raised or cleared.
-select change, name, priority from tekil.evaluate_conditions($1::timestamptz)
+select change, split_part(name, ' ', 1) as name, priority, substr(name, strpos(name, ' ') + 1) as subject
+  from tekil.evaluate_conditions($1::timestamptz)
 
 -- name: summarize_payments
 -- One step of the payment segments. Returns whether more is waiting. See tekil.summarize_payments.
@@ -98,7 +99,7 @@ select tekil.sample_transactions($1::timestamptz)
 
 -- name: evaluate_thresholds
 -- Evaluates the metric alarms and returns those that were raised or cleared.
-select change, name, priority from tekil.evaluate_thresholds($1::timestamptz)
+select change, name, priority, '' as subject from tekil.evaluate_thresholds($1::timestamptz)
 
 -- name: sample_sizes
 -- Samples table and index sizes when they are due.

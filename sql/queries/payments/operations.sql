@@ -117,6 +117,11 @@ select operation_id, result, status, response_status, response_body
     :http_status::int[], :response::text[],
            :instance::uuid, :is_inquiry::boolean[], :sent_after_us::bigint[], :is_late::boolean[], :details::text[])
 
+-- name: log_names
+-- The names of merchant $1 and provider $2, for a log line.
+select (select m.name from tekil.merchant m where m.merchant_id = $1),
+       (select v.name from tekil.provider v where v.provider_id = $2)
+
 -- name: record_events
 -- Writes what happened to keys after the claim and outside a batch's own transaction: duplicates, mismatches, replays.
 -- One row for each run of equal events, dated by the age of its first one (:age_us, microseconds).

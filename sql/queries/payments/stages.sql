@@ -1,8 +1,20 @@
 -- Two-step payments.
 
 -- name: end_overdue
--- See tekil.end_overdue_stages.
-select tekil.end_overdue_stages($1::int, $2::uuid)
+-- See tekil.end_overdue_stages. The second column lists the payments that it may have made Unknown.
+select tekil.end_overdue_stages($1::int, $2::uuid),
+       array(select s.payment_id from (select x.payment_id, x.doubt from tekil.staged_payment x
+                                        where x.overdue_at <= now() + interval '1 second'
+                                        order by x.overdue_at limit $1::int) s
+              where s.doubt is null)
+
+-- name: overdue_unknown
+-- Those of the payments $1 that are Unknown because their page or hold is overdue.
+select o.operation_id, o.merchant_id, o.merchant_key, o.provider_id, o.kind, s.doubt
+  from unnest($1::text::uuid[]) i (id)
+ cross join lateral (select * from tekil.staged_payment x where x.payment_id = i.id offset 0) s
+ cross join lateral (select * from tekil.payment_step x where x.operation_id = i.id offset 0) o
+ where s.doubt in ('page_overdue', 'hold_overdue')
 
 -- name: customer_returned
 -- The stored return URL of a checkout; none after an erasure. The page's own token ($2) prompts an inquiry, at most every three seconds.

@@ -1,6 +1,6 @@
 -- An alarm follows from stored state or from a metric's threshold. See docs/alarms.md.
 
--- Records which state alarms are active, and returns the changes.
+-- Records which state alarms are active, and returns the changes. `name` is the alarm's name, a space and its subject.
 create or replace function tekil.evaluate_conditions(moment timestamptz) returns table (change text, name text, priority int)
     language plpgsql security definer
     set search_path = pg_catalog
@@ -23,9 +23,9 @@ begin
         update tekil.alarm a set cleared_at = moment
          where a.cleared_at is null and a.kind <> 'metric' and (a.kind, a.subject) not in (select c.kind, c.subject from active c)
         returning a.kind, a.subject, a.priority)
-    select 'raised', r.kind || ' ' || r.subject, r.priority from raised r where r.raised_at = moment
+    select 'raised', tekil.alarm_name(r.kind, r.subject) || ' ' || r.subject, r.priority from raised r where r.raised_at = moment
     union all
-    select 'cleared', c.kind || ' ' || c.subject, c.priority from cleared c;
+    select 'cleared', tekil.alarm_name(c.kind, c.subject) || ' ' || c.subject, c.priority from cleared c;
 end
 $$;
 grant execute on function tekil.evaluate_conditions(timestamptz) to tekil_engine;
@@ -169,7 +169,7 @@ begin
 end
 $$;
 
--- An alarm's name in the runbook, in Prometheus and in notifications.
+-- An alarm's name in the log, in the runbook, in Prometheus and in notifications.
 create or replace function tekil.alarm_name(kind text, subject text) returns text
     language sql immutable parallel safe
     return case kind when 'metric' then subject when 'unknown' then 'unknown_age' when 'case' then subject || '_case' else kind end;

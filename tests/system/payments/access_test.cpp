@@ -81,7 +81,7 @@ private Q_SLOTS:
             QCOMPARE(m_shop->engine().log().find(id) != std::string::npos, reply.status >= 400);
         }
         const QString log = QString::fromStdString(m_shop->engine().log());
-        QVERIFY(log.contains(u"GET /x?forged: 404"));
+        QVERIFY(log.contains(uR"(GET /x\x0aforged: 404)"));
         QCOMPARE_LT(log.count(u"req_"), kFlood);
     }
 };
