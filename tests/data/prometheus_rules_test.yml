@@ -16,7 +16,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: unknown_count, severity: critical}
             exp_annotations:
-              summary: Too many payments are Unknown.
+              summary: "unknown_count: Too many payments are Unknown."
               next_step: Contact the provider, then review the Unknown page.
       - {eval_time: 2m, alertname: TekilUnknownPayments}
   - name: stalled sampling is reported
@@ -45,7 +45,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: parked_messages, severity: warning}
             exp_annotations:
-              summary: Messages are parked and will not be retried automatically.
+              summary: "parked_messages: Messages are parked and will not be retried automatically."
               next_step: Fix the cause, then retry or discard them on the Messages page.
       - {eval_time: 1m, alertname: TekilParkedMessages}
       - eval_time: 1m
@@ -53,14 +53,14 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: outbox_overdue, severity: warning}
             exp_annotations:
-              summary: An outbox message has been due for more than a minute.
+              summary: "outbox_overdue: An outbox message has been due for more than a minute."
               next_step: Check that an engine with the relay role runs and can reach the broker.
       - eval_time: 2m
         alertname: TekilLongTransaction
         exp_alerts:
           - exp_labels: {job: tekil, alarm: long_transaction, severity: info}
             exp_annotations:
-              summary: A transaction has been open for more than five minutes, so the message tables cannot be vacuumed.
+              summary: "long_transaction: A transaction has been open for more than five minutes, so the message tables cannot be vacuumed."
               next_step: Find the transaction on the Engines page and have it ended.
   - name: refused payments and a wrong clock raise their alerts, which clear
     interval: 1m
@@ -74,7 +74,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: provider_refusing, severity: warning}
             exp_annotations:
-              summary: Payments through a provider are being refused.
+              summary: "provider_refusing: Payments through a provider are being refused."
               next_step: Read the provider and the cause in the console's alarm, and follow the runbook.
       - {eval_time: 1m, alertname: TekilProviderRefusing}
       - eval_time: 1m
@@ -82,7 +82,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: clock, severity: warning}
             exp_annotations:
-              summary: An engine's clock differs from the database's.
+              summary: "clock: An engine's clock differs from the database's."
               next_step: Find the engine by tekil_clock_offset_seconds, and check time synchronization on both hosts.
       - {eval_time: 2m, alertname: TekilWrongClock}
   - name: a dispute's deadline raises its alert
@@ -96,7 +96,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: dispute_deadline, severity: warning}
             exp_annotations:
-              summary: The evidence of a dispute is due within three days.
+              summary: "dispute_deadline: The evidence of a dispute is due within three days."
               next_step: Open the Disputes page, and submit the evidence at the provider.
       - {eval_time: 1m, alertname: TekilDisputeDeadline}
   - name: an expiring authorization raises its alert
@@ -110,7 +110,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: authorization_expiring, severity: warning}
             exp_annotations:
-              summary: An authorization expires soon, and will then be canceled.
+              summary: "authorization_expiring: An authorization expires soon, and will then be canceled."
               next_step: Filter Payments by state:expiring, and ask the merchant to capture or cancel.
       - {eval_time: 1m, alertname: TekilAuthorizationExpiring}
   - name: a disabled webhook raises its alert
@@ -124,7 +124,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: webhook_disabled, severity: warning}
             exp_annotations:
-              summary: A merchant's endpoint returned 410 and is no longer called. Its events are kept.
+              summary: "webhook_disabled: A merchant's endpoint returned 410 and is no longer called. Its events are kept."
               next_step: Contact the merchant, then enable the webhook or set a new URL.
       - {eval_time: 1m, alertname: TekilWebhookDisabled}
   - name: a failing fetch and rejected rows raise their alerts
@@ -139,7 +139,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: fetch_failing, severity: warning}
             exp_annotations:
-              summary: A provider's settlement data cannot be fetched.
+              summary: "fetch_failing: A provider's settlement data cannot be fetched."
               next_step: Run tekild admin provider fetch-status, which names the provider and the cause.
       - {eval_time: 1m, alertname: TekilFetchFailing}
       - eval_time: 1m
@@ -147,7 +147,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: fetch_rejected, severity: warning}
             exp_annotations:
-              summary: Fetched settlement rows could not be read, and are not in the ledger.
+              summary: "fetch_rejected: Fetched settlement rows could not be read, and are not in the ledger."
               next_step: Read the reasons in the provider's latest files on the Reconciliation page.
   - name: a wrong secrets key raises its alert
     interval: 1m
@@ -160,6 +160,6 @@ tests:
         exp_alerts:
           - exp_labels: {job: tekil, alarm: secrets_key, severity: warning}
             exp_annotations:
-              summary: An engine's secrets key is missing or wrong.
+              summary: "secrets_key: An engine's secrets key is missing or wrong."
               next_step: Read the secret in the console's alarm, and restart the engine with the right key.
       - {eval_time: 1m, alertname: TekilSecretsKey}

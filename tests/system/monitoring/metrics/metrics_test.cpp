@@ -94,6 +94,8 @@ private Q_SLOTS:
         QCOMPARE(matches(u"\n\\| `(tekil_\\w+)"_s, sourceFile(u"docs/metrics.md"_s)),
                  matches(u"# TYPE (\\w+)"_s, text));
         QCOMPARE(matches(u"alarm=\"(\\w+)\""_s, rules), matches(u"alarm=\"(\\w+)\""_s, text));
+        QCOMPARE(matches(u"alarm=\"(\\w+)\".*\n.*\n.*\n +summary: \"\\1: "_s, rules),
+                 matches(u"alarm=\"(\\w+)\""_s, rules));
         for (const QString& series :
              matches(u"\\b(tekil_\\w+)"_s,
                      rules + QString::fromStdString(lab.sql("select string_agg(series, ' ') from tekil.metric"))))
