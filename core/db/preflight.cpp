@@ -139,8 +139,9 @@ Result<void> checkDurability(Connection& connection)
     if (off->count() == 0)
         return {};
     const std::string setting(off->text(0, 0));
-    return refused("the server runs with " + setting + " off and can lose payments that it has confirmed: set "
-                   + setting + " = on in its configuration and restart it");
+    return refused(
+        "the server runs with " + setting + " off and can lose payments that it has confirmed: set " + setting
+        + " = on in its configuration and restart it; a managed service that does not allow that cannot be used");
 }
 
 Result<void> checkBeforeChange(Connection& connection, Preflight stage)
