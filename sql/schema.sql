@@ -495,6 +495,17 @@ CREATE TABLE backfill (
     CONSTRAINT backfill_version_fkey FOREIGN KEY (version) REFERENCES schema_version(version)
 );
 
+-- An authorization code or a further reference that a gateway returned. It may recur in other operations.
+CREATE TABLE bank_reference (
+    reference text COLLATE "C" NOT NULL,
+    operation_id uuid NOT NULL,
+    -- The payment, refund or withdrawal that the operation belongs to.
+    object_id uuid NOT NULL,
+    is_authorization_code boolean NOT NULL,
+    CONSTRAINT bank_reference_pkey PRIMARY KEY (reference, operation_id)
+);
+CREATE INDEX bank_reference_object ON bank_reference USING btree (object_id);
+
 CREATE TABLE books_check (
     check_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
     instance_id uuid NOT NULL,
@@ -2444,6 +2455,8 @@ CREATE TABLE provider (
     breaker_failures integer NOT NULL DEFAULT 3,
     -- The words that mark its deposits on bank statements.
     bank_text text,
+    -- The version of the requests that a generic provider gets.
+    protocol smallint NOT NULL DEFAULT 1,
     CONSTRAINT provider_pkey PRIMARY KEY (provider_id),
     CONSTRAINT provider_name_key UNIQUE (name),
     CONSTRAINT provider_kind_fkey FOREIGN KEY (kind) REFERENCES provider_kind(kind),
@@ -2461,6 +2474,7 @@ CREATE TABLE provider (
     CONSTRAINT provider_max_concurrency_check CHECK (max_concurrency >= 1 AND max_concurrency <= 1024),
     CONSTRAINT provider_name_check CHECK (name ~ '^[a-z0-9][a-z0-9_-]{0,62}$'::text),
     CONSTRAINT provider_not_found CHECK (kind = 'generic'::text OR NOT not_found_final),
+    CONSTRAINT provider_protocol CHECK (protocol = ANY (ARRAY[1, 2])) NOT VALID,
     CONSTRAINT provider_public_url CHECK (public_url ~ '^https?://[^/?#@[:space:]]+(/[^?#[:space:]]*)?$'::text),
     CONSTRAINT provider_rate_per_minute_check CHECK (rate_per_minute > 0),
     CONSTRAINT provider_rate_per_second_check CHECK (rate_per_second > 0),

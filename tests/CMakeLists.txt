@@ -139,6 +139,12 @@ endif()
 add_test(NAME install.setup COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/install/setup_test.py")
 add_test(NAME install.progress COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/install/progress_test.py")
 
+# The example gateway with its tutorial, and the provider protocol against a scripted gateway.
+foreach(part example protocol)
+  tekil_test(system.gateway_${part} system ${Python3_EXECUTABLE} -B "${CMAKE_CURRENT_SOURCE_DIR}/gateway/${part}_test.py")
+  set_tests_properties(system.gateway_${part} PROPERTIES ENVIRONMENT "TEKIL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endforeach()
+
 tekil_test(model.payment model "${CMAKE_CURRENT_SOURCE_DIR}/model/check.sh")
 
 tekil_tests(unit base tekil_base)

@@ -6733,6 +6733,14 @@
         <source>Provider request</source>
         <translation>Sağlayıcı isteği</translation>
     </message>
+    <message>
+        <source>Order number</source>
+        <translation>Sipariş numarası</translation>
+    </message>
+    <message>
+        <source>Authorization code</source>
+        <translation>Provizyon kodu</translation>
+    </message>
 </context>
 <context>
     <name>ExportDialog</name>
@@ -10094,6 +10102,18 @@
         <source>Listed in settlement line %1</source>
         <translation>Mutabakat satırı %1 içinde yer alıyor</translation>
     </message>
+    <message>
+        <source>The gateway got no response from its bank</source>
+        <translation>Ağ geçidi bankasından yanıt alamadı</translation>
+    </message>
+    <message>
+        <source>The gateway could not reach its bank</source>
+        <translation>Ağ geçidi bankasına ulaşamadı</translation>
+    </message>
+    <message>
+        <source>No response from the bank</source>
+        <translation>Bankadan yanıt yok</translation>
+    </message>
 </context>
 <context>
     <name>PayoutWords</name>
@@ -12307,6 +12327,18 @@
         <source>case number</source>
         <translation>vaka numarası</translation>
     </message>
+    <message>
+        <source>bank reference</source>
+        <translation>banka referansı</translation>
+    </message>
+    <message>
+        <source>order number</source>
+        <translation>sipariş numarası</translation>
+    </message>
+    <message>
+        <source>authorization code</source>
+        <translation>provizyon kodu</translation>
+    </message>
 </context>
 <context>
     <name>ReferenceFields</name>
@@ -14168,6 +14200,22 @@
     <message>
         <source>Use up to 60 characters, with a word of at least three letters or digits.</source>
         <translation>En fazla 60 karakter kullanın; en az üç harf veya rakamdan oluşan bir sözcük bulunmalıdır.</translation>
+    </message>
+    <message>
+        <source>Protocol version</source>
+        <translation>Protokol sürümü</translation>
+    </message>
+    <message>
+        <source>Version 2 adds the order number, the merchant and the buyer. The gateway must accept them.</source>
+        <translation>Sürüm 2 sipariş numarasını, üye işyerini ve alıcıyı ekler. Ağ geçidi bunları kabul etmelidir.</translation>
+    </message>
+    <message>
+        <source>This customer&apos;s checkout %1 is open. Cancel it first.</source>
+        <translation>Bu müşterinin %1 ödeme sayfası açık. Önce iptal edin.</translation>
+    </message>
+    <message>
+        <source>This customer&apos;s authorization %1 is open. Capture or cancel it first.</source>
+        <translation>Bu müşterinin %1 provizyonu açık. Önce tahsil edin veya iptal edin.</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@ from tree import code_of, files, finish, line_of, literals_of, read, sql_code_of
 
 # Why a file may name a floating-point type all the same.
 FLOATS = {
+    "core/admin/certification/test_amounts.cpp": "it looks for the amounts that a gateway's floats would get wrong",
     "core/metrics/registry.cpp": "Prometheus values are floating point; no series is an amount of money",
     "core/base/json.cpp": "Boost.JSON's handler has a parameter of that type; the number's text is used instead",
 }

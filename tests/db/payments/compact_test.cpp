@@ -33,7 +33,7 @@ struct Sent : Books {
     {
         db::Params params;
         params.add(std::vector{kId}).add("{R1}").add("{200}").add(std::vector{response}).add(by.value_or(instance));
-        return must(engine.run(sql::payments::complete, params.add(announce))).count() == 1;
+        return must(engine.run(sql::payments::complete, params.add(announce).add("{false}"))).count() == 1;
     }
 
     void finishInFull(const std::string& response)
