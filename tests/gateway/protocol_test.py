@@ -302,6 +302,47 @@ class Protocol(unittest.TestCase):
             shop.reaches(operation, "Completed")
         self.assertEqual(self.lab.cases(shop.name), [])
 
+    def test_a_line_ends_a_lost_refund_only_if_it_cannot_be_another_one(self):
+        """Each sale has a lost refund and then an equal Completed one. The first extract has a line of that amount."""
+        shop = Shop(self.lab)
+        self.lab.tekild(f"admin provider set --name {shop.name} --capability none")
+        rows, later, expected = [], [], []
+        for sale_by, line_by, status in (("rrn", "a new rrn", "Completed"), ("rrn", "the other's rrn", "Unknown"),
+                                         ("rrn", "the sale's rrn", "Unknown"), ("rrn", "no rrn", "Unknown"),
+                                         ("order", "a new rrn", "Unknown")):
+            sale, of_sale = self.sell(shop)
+            shop.script = lambda body: None
+            lost = shop.reaches(shop.call(f"/payments/{sale}/refunds", {"amount": "25.00"}, wait=0), "Unknown")
+            _, of_other = self.sell(shop, f"/payments/{sale}/refunds", "25.00")
+            names = {"a new rrn": {"rrn": rrn()}, "the other's rrn": of_other["rrn"], "the sale's rrn": of_sale["rrn"],
+                     "no rrn": {}}[line_by]
+            rows += [("Satış", "50.00", {"rrn": rrn(), **of_sale["order"], **of_sale[sale_by]}),
+                     ("İade", "25.00", {**of_sale["order"], **names})]
+            later += [("İade", "25.00", {**of_sale["order"], **of_other["rrn"]})] * (status == "Completed")
+            expected.append((lost, status))
+        sale, of_sale = self.sell(shop)
+        shop.script = lambda body: None
+        expected.append((shop.reaches(shop.call(f"/payments/{sale}/refunds", {}, wait=0), "Unknown"), "Unknown"))
+        shop.import_extract(rows)
+        shop.import_extract(later)
+        self.assertEqual(self.lab.cases(shop.name), [])
+        shop.import_extract([("İade", "50.00", of_sale["code"])])
+        self.assertEqual(self.lab.cases(shop.name), ["unexpected_refund"])
+        self.assertEqual([shop.reaches(lost, "Completed", "Unknown")["status"] for lost, _ in expected],
+                         [status for _, status in expected])
+
+    def test_a_line_with_a_surcharge_waits_for_its_checkout(self):
+        for offered, cases in (([1, 3], []), ([1], ["amount_mismatch"])):
+            shop = Shop(self.lab)
+            page = shop.pay(checkout={**PAGE, "instalments": offered})
+            shop.import_extract([("Satış", "54.00", {"order": shop.last()["orderNumber"]})])
+            self.assertEqual(self.lab.cases(shop.name), cases)
+            if not cases:
+                shop.send_event({"operationId": page["operationId"], "status": "captured", "currency": "TRY",
+                                 "amount": "54.00", "surcharge": "4.00", "instalments": 3})
+                until(lambda: shop.is_matched(page["operationId"]))
+                self.assertEqual(self.lab.cases(shop.name), [])
+
     def test_search_finds_every_reference(self):
         shop = Shop(self.lab)
         sale, of_sale = self.sell(shop)

@@ -211,6 +211,11 @@ begin
     return (select case
                 when s.may_be_delayed and paid.completed_at is null and not s.is_manual and s.doubt is distinct from 'amount_mismatch'
                     then case when tries < 3 then 'ask' else 'wait' end
+                -- The line may include a surcharge, which only an inquiry or an event can confirm.
+                when s.offers_instalments and paid.completed_at is null and s.doubt is distinct from 'amount_mismatch'
+                     and l.kind = 'sale' and l.currency = paid.currency and l.amount_minor > paid.amount_minor
+                     and (select f.imported_at from tekil.settlement_file f where f.file_id = l.file_id) > clock_timestamp() - interval '3 days'
+                    then case when tries < 8 then 'ask' else 'wait' end
                 when s.may_be_delayed and paid.decline_code is not null and l.kind = 'sale' and paid.completed_at > clock_timestamp() - interval '7 days'
                      and not exists (select from tekil.settlement_line v where v.payment_id = paid.operation_id and v.kind = 'void') then 'wait' end
               from tekil.staged_payment s where s.payment_id = paid.operation_id and l.kind in ('sale', 'void'));

@@ -84,13 +84,42 @@ as $$
          where (select count(*) from tekil.settlement_line n
                  where n.payment_id = t.payment_id and n.refund_id = r.refund_id
                    and (n.file_id = t.file_id
-                        or (select h.consequences from tekil.settlement_file h where h.file_id = n.file_id) <> 'held')) = 0)
+                        or (select h.consequences from tekil.settlement_file h where h.file_id = n.file_id) <> 'held')) = 0
+           and not tekil.has_another_rrn(r, t.line_ids))
     update tekil.settlement_line l set refund_id = g.refund_id
       from given g
      where l.line_id = g.line_ids[g.place] and not (g.own[g.place] and g.is_extra)
        and (g.is_known or g.lines >= g.refunds + case when g.own[g.place] then 0 else g.others end)
 $$;
 grant execute on function tekil.pair_refunds(bigint[]) to tekil_engine;
+
+-- Whether these lines leave a Completed refund to an equal one without an outcome, because each has another RRN than
+-- its own. That says something only if the provider's references are RRNs, which the line of the sale must show.
+create or replace function tekil.has_another_rrn(refund tekil.refund, line_ids bigint[]) returns boolean
+    language plpgsql stable
+    set search_path = pg_catalog
+    set enable_seqscan = off
+as $$
+declare
+    payment constant uuid := refund.operation_id;
+begin
+    if refund.status <> 'Completed' or not exists (
+           select from tekil.refund o
+            where o.operation_id = payment and o.completed_at is null and o.amount_minor = refund.amount_minor) then
+        return false;
+    end if;
+    return not tekil.has_reference(payment, array[refund.provider_reference])
+       and exists (select from tekil.settlement_line s
+                    where s.payment_id = payment and s.kind = 'sale'
+                      and tekil.has_reference(payment, array[s.other_refs ->> 'rrn']))
+       and (select bool_and((length(l.rrn) = length(refund.provider_reference)) is true
+                            and not tekil.has_reference(payment, array[l.rrn])
+                            and not tekil.has_reference(refund.refund_id, array[l.rrn]))
+              from (select x.other_refs ->> 'rrn' as rrn from tekil.settlement_line x
+                     where x.line_id = any (line_ids)) l);
+end
+$$;
+grant execute on function tekil.has_another_rrn to tekil_engine;
 
 -- Whether a line tells this refund: one that names it, or one of its payment and money that names none yet. What a held file tells
 -- counts for that file only.

@@ -155,7 +155,8 @@ grant execute on function tekil.payments_with_references to tekil_engine;
 
 -- Which of these distinct payments the lines' references name. The acquirer's references recur after a while, so there
 -- the money must be the same and both sides unique. A refund or chargeback may be partial and come much later, so it
--- needs a reference as long as an RRN. An authorization code counts only if no other reference names a payment.
+-- needs a reference as long as an RRN. An authorization code counts only if no other reference names a payment, and
+-- never where it could end an open payment or refund.
 create or replace function tekil.find_among(line_ids bigint[], made_from timestamptz, made_to timestamptz,
     payment_ids uuid[]) returns table (line_id bigint, operation_id uuid, named_by text)
     language sql stable
@@ -168,7 +169,7 @@ as $$
     candidates as materialized (
         select p.*, n.* from unnest(payment_ids) i (id)
          cross join lateral (select x.operation_id, x.provider_reference, x.status, x.created_at, x.currency,
-                                    coalesce(x.captured_minor, x.amount_minor) as money
+                                    x.refund_held_minor, coalesce(x.captured_minor, x.amount_minor) as money
                                from tekil.payment x where x.operation_id = i.id offset 0) p
          cross join lateral (select p.provider_reference as reference, true as is_own, null::boolean as is_code
                              union all
@@ -184,7 +185,7 @@ as $$
           from wanted w
           join candidates p on p.reference = w.reference and (p.is_own or p.is_code <> w.ends_unknown)
          cross join lateral (select case when p.is_own then w.named_by else 'acquirer' end as named_by) n
-         where (w.ends_unknown or p.status = 'Completed')
+         where (w.ends_unknown or p.status = 'Completed' and (w.amount_minor > 0 or p.refund_held_minor = 0))
            and case when n.named_by = 'provider' then true
                     when p.currency <> w.currency then false
                     when w.amount_minor < 0 and w.ends_unknown and length(w.reference) >= 10
