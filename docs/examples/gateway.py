@@ -8,10 +8,11 @@ calls the bank, and never calls twice. For your own bank, replace call_bank(), c
 import hmac
 import json
 import os
+import signal
 import sqlite3
 import threading
 import time
-from contextlib import closing
+from contextlib import closing, suppress
 from datetime import datetime, timezone
 from decimal import Decimal
 from http.client import HTTPConnection, HTTPException
@@ -23,6 +24,7 @@ SECRET = os.environ["GATEWAY_SECRET"]
 BANK = os.environ.get("BANK", "127.0.0.1:9100")
 DATABASE = os.environ.get("DATABASE", "gateway.db")
 NO_OUTCOME = {"type": "/problems/bank-no-response"}
+sending_refund = threading.Lock()  # inquiries and SIGTERM wait until a waiting refund has its result
 
 
 class NotReached(Exception):
@@ -85,7 +87,8 @@ def keep(request: Json, result: Json) -> None:
 
 
 def look_up(operation: str) -> tuple[int, Json]:
-    rows = sql("select result from operation where id = ?", operation)
+    with sending_refund:
+        rows = sql("select result from operation where id = ?", operation)
     if not rows:
         return 404, {"status": "not_found"}
     return (200, json.loads(rows[0][0])) if rows[0][0] else (409, NO_OUTCOME)
@@ -110,20 +113,23 @@ def execute(path: str, request: Json, send_before: str) -> tuple[int, Json]:
     return 201, result
 
 
-def send_waiting_refunds() -> None:
-    while True:
-        time.sleep(1)
-        for operation, waiting, pending in sql("select id, waiting, result from operation where waiting <> ''"):
-            # Its outcome is open from here on, even if this process ends before the bank responds.
-            if not sql("update operation set waiting = '' where id = ? and waiting <> '' returning id", operation):
-                continue
-            request = json.loads(waiting)
+def send_waiting_refund(operation: str, waiting: str, pending: str) -> None:
+    # From here on it has no outcome, so a crash leaves it Unknown instead of pending for ever.
+    if sql("update operation set waiting = '', result = '' where id = ? and waiting <> '' returning id", operation):
+        request = json.loads(waiting)
+        with suppress(NoResponse):
             try:
                 keep(request, refund(request))
             except NotReached:
                 keep(request, json.loads(pending))
-            except NoResponse:
-                sql("update operation set result = '' where id = ?", operation)
+
+
+def send_waiting_refunds() -> None:
+    while True:
+        for row in sql("select id, waiting, result from operation where waiting <> ''"):
+            with sending_refund:
+                send_waiting_refund(*row)
+        time.sleep(float(os.environ.get("RETRY_SECONDS", "600")))
 
 
 class Gateway(BaseHTTPRequestHandler):
@@ -150,6 +156,7 @@ class Gateway(BaseHTTPRequestHandler):
 
 if __name__ == "__main__":
     sql("create table if not exists operation (id text primary key, result text not null, waiting text not null)")
+    signal.signal(signal.SIGTERM, lambda *_: sending_refund.acquire() and os._exit(0))
     threading.Thread(target=send_waiting_refunds, daemon=True).start()
     ThreadingHTTPServer.request_queue_size = 128
     server = ThreadingHTTPServer(("127.0.0.1", int(os.environ.get("PORT", "9200"))), Gateway)

@@ -75,7 +75,7 @@ class Example(unittest.TestCase):
         return process.stdout.readline().strip().rpartition("/")[2]
 
     def certify(self, name, source, bank):
-        gateway = self.serve(self.lab.file(source), GATEWAY_SECRET="secret", BANK=bank,
+        gateway = self.serve(self.lab.file(source), GATEWAY_SECRET="secret", BANK=bank, RETRY_SECONDS="0.1",
                              DATABASE=str(self.lab.folder / f"{name}.db"))
         self.lab.tekild(f"admin provider add --name {name} --url http://{gateway} --capability idempotent,inquiry",
                         "--timeout", "60s", "--secret-file", self.lab.file("secret"))
