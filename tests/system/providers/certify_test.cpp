@@ -285,9 +285,9 @@ private Q_SLOTS:
                "3007 Simulated error"},
               {"gateway", R"("kind":"capture"},"do":"error","book":true)", "partial-capture", "A scripted error."},
               {"gateway", R"("kind":"charge"},"do":"capture","notFoundMs":600000)", "inquiry", "not_found"},
-              {"gateway", R"("kind":"charge"},"do":"capture","twice":true)", "repeated-key simultaneous-key",
+              {"gateway", R"("kind":"charge"},"do":"capture","twice":true)", "repeated-key simultaneous-key amounts",
                "booked twice"},
-              {"stripe", R"("kind":"refund","times":1},"do":"capture","books":"1.00")", "fetch", "40.00 and 31.00"},
+              {"stripe", R"("kind":"refund","times":1},"do":"capture","books":"1.00")", "fetch", "40.05 and 31.02"},
               {"iyzico", R"("kind":"refund"},"do":"decline")", "refund cleanup", "Undo these at the provider"}}) {
             m_lab->script(R"({"rules":[{"when":{)"s + fault.rule + "}]}");
             const Certificate result = certify(fault.provider);

@@ -67,6 +67,7 @@ private Q_SLOTS:
         const ForgetfulProvider provider;
         const WebhookReceiver receiver;
         EngineLab lab({.capability = "idempotent", .providerPort = provider.port()});
+        lab.admin({"provider", "set", "--name", "bank", "--protocol", "1"}, "providerId");
         lab.admin({"merchant", "webhook", "--name", "shop", "--url", receiver.url(), "--allow-private"}, "secret");
         QVERIFY(lab.engine().terminate() == 0);
         const auto withoutRecovery = lab.startAnother({"--roles", "api"});

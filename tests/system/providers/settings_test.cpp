@@ -2,6 +2,9 @@
 #include "tests/support/test_main.h"
 #include "tests/system/providers/provider_lab.h"
 
+#include <QRegularExpression>
+#include <QSet>
+
 #include <QTest>
 
 using namespace tekil::test;
@@ -34,7 +37,7 @@ private Q_SLOTS:
     void paymentMethodsAreStripesAndKeepItsVersion()
     {
         add("europe", "stripe", {"--payment-methods", "sepa_debit,card"});
-        QVERIFY(list("provider").contains(" sepa_debit,card\n"));
+        QVERIFY(list("provider").contains(" sepa_debit,card "));
         const std::string stored = "select concat(version, payment_methods) from tekil.provider where name = 'stripe'";
         const std::string version = m_lab->sql(stored);
         std::string most = "card";
@@ -76,9 +79,25 @@ private Q_SLOTS:
     void aFallbackIsListedUntilItIsRemoved()
     {
         QVERIFY(set("merchant", "shop", "--fallback-provider", "iyzico"));
-        QVERIFY(list("merchant").endsWith(" iyzico\n"));
+        QVERIFY(list("merchant").simplified().endsWith(" iyzico 2"));
         QVERIFY(set("merchant", "shop", "--fallback-provider", "none"));
-        QVERIFY(list("merchant").endsWith(" -\n"));
+        QVERIFY(list("merchant").simplified().endsWith(" - 2")); // the last column is the API version
+    }
+
+    void addTakesEveryOptionOfSet()
+    {
+        const auto optionsOf = [this](const char* command) {
+            const QString help = QString::fromStdString(m_lab->tekild({"admin", "provider", command, "--help"}).output);
+            QSet<QString> options;
+            for (const auto& found : QRegularExpression(QStringLiteral("\n  (--[a-z-]+)")).globalMatch(help))
+                options << found.captured(1);
+            return options;
+        };
+        QCOMPARE(optionsOf("set") - optionsOf("add"), QSet{QStringLiteral("--same-account")});
+        add("complete", "stripe", {"--bank-text", "STRIPE", "--other-traffic", "expected", "--fetch-every", "2h"});
+        QCOMPARE(m_lab->owner("select concat_ws(' ', bank_text, expects_other_traffic, every) from tekil.provider"
+                              " join tekil.settlement_fetch using (provider_id) where name = 'complete'"),
+                 "STRIPE t 02:00:00"s);
     }
 };
 

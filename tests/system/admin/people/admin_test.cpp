@@ -199,7 +199,8 @@ void AdminTest::addAndSetRefuseTheSameValues()
     const std::map<std::string_view, std::string> wrongValues{
         {"whole", "5000000"},   {"duration", "9000h"}, {"amount", "0"},     {"decimal", "-1"},
         {"account", "999999"},  {"provider", "none!"}, {"choice", "maybe"}, {"url", "ftp://host"},
-        {"proxy", "host:3128"}, {"features", "pay"},   {"statuses", "409"}, {"payment_methods", "Card"}};
+        {"proxy", "host:3128"}, {"features", "pay"},   {"statuses", "409"}, {"payment_methods", "Card"},
+        {"bank_text", "x"},     {"date", "soon"}};
     const std::map<std::string, Texts> required{{"merchant", {"--provider", "bank"}},
                                                 {"provider", {"--url", "http://127.0.0.1:1", "--capability", "none"}}};
     int compared = 0;
