@@ -6,6 +6,7 @@
 #include "tests/support/scratch.h"
 #include "tests/support/test_main.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 #include <signal.h>
@@ -107,7 +108,12 @@ void BenchTest::noFigureIsToldWhileAPaymentHasNotEnded()
                                  {.errorFile = ""});
     QCOMPARE(ended.exitCode, 1);
     QVERIFY2(ended.output.find("\"valid\":false") != std::string::npos, ended.output.c_str());
-    QVERIFY2(ended.output.find("the backlog is not zero: 1 payments") != std::string::npos, ended.output.c_str());
+    // On a busy machine, the count includes payments of the measurement itself, which end later.
+    QVERIFY2(QString::fromStdString(ended.output)
+                 .contains(QRegularExpression(QStringLiteral("the backlog is not zero: [1-9] payments"))),
+             ended.output.c_str());
+    QVERIFY(lab.becomes("select string_agg(amount_minor::text, ' ') from tekil.payment where completed_at is null",
+                        "7777"));
     QVERIFY2(ended.output.find("ratio") == std::string::npos, ended.output.c_str());
 }
 

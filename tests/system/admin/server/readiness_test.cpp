@@ -154,7 +154,8 @@ private Q_SLOTS:
         m_site->sql("insert into tekil.schema_version (version, name, checksum, oldest_program) values (9999, "
                     "'future', '', 9999)");
         endConnections("tekil %");
-        QTRY_VERIFY_WITH_TIMEOUT(isUnreadyFor(*engine, "newer than this program"), kWait);
+        QTRY_VERIFY2_WITH_TIMEOUT(isUnreadyFor(*engine, "newer than this program"), readiness(*engine).body.c_str(),
+                                  kWait);
         QCOMPARE(pay(*engine).status, 503);
         m_site->sql("delete from tekil.schema_version where version = 9999");
         recovers(*engine);
