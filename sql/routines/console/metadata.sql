@@ -53,3 +53,10 @@ as $$
      where console.reads_customers()
 $$;
 grant execute on function console.with_metadata to tekil_support, tekil_auditor, tekil_admin;
+
+-- A response without its metadata. It is kept for programs of earlier releases; views use console.shown_response.
+create function console.without_metadata(body text) returns text
+    language sql immutable strict security definer
+    set search_path = pg_catalog
+    return tekil.without_metadata(body);
+grant execute on function console.without_metadata to tekil_support, tekil_auditor, tekil_admin;
