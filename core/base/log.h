@@ -3,16 +3,14 @@
 
 #include "core/base/uuid.h"
 
+#include <spdlog/fwd.h>
+
 #include <chrono>
 #include <map>
 #include <mutex>
 #include <optional>
 #include <string>
 #include <string_view>
-
-namespace spdlog {
-class logger;
-}
 
 namespace tekil::logging {
 
