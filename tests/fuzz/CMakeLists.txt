@@ -17,6 +17,7 @@ set(fuzz_sources
   core/payments/api/prefer.cpp core/payments/requests/request.cpp core/providers/answer_rules.cpp
   core/providers/backoff_rules.cpp core/providers/adapters.cpp core/providers/error_rules.cpp
   core/providers/event_signature.cpp core/payments/requests/request_members.cpp core/providers/engine_address.cpp
+  core/providers/order_number.cpp
   core/providers/error_message.cpp core/providers/page_options.cpp core/payments/requests/checkout_members.cpp
   core/payments/requests/stage_members.cpp core/payments/requests/metadata.cpp core/http/url/url.cpp
   core/reconciliation/import/report_json.cpp)
