@@ -270,6 +270,17 @@ class Protocol(unittest.TestCase):
         self.assertEqual([name for operation, name in operations.items() if not shop.is_matched(operation)], [])
         self.assertEqual(self.lab.cases(shop.name), [])
 
+    def test_a_chargeback_finds_its_payment_by_every_reference_but_a_code(self):
+        shop = Shop(self.lab)
+        rows, expected = [], []
+        for by in self.sell(shop)[1]:
+            sale, names = self.sell(shop)
+            rows.append(("Chargeback", "30.00", names[by]))
+            expected.append("none" if by == "code" else sale)
+        shop.import_extract(rows, days_later=3)
+        self.assertEqual(self.lab.sql("select coalesce(payment_id::text, 'none') from tekil.settlement_line"
+                                      " where kind = 'chargeback' order by line_id").split(), expected)
+
     def test_a_line_that_tekil_did_not_ask_for_opens_a_case(self):
         shop, other = Shop(self.lab), Shop(self.lab)
         sales = [self.sell(shop)[1] for _ in range(4)]
