@@ -58,6 +58,7 @@ begin
       into used, is_small from reuse.tables t join reuse.statistics s using (name);
     if is_small then
         perform reuse.restore_rows(used);
+        perform pg_stat_force_next_flush(); -- else its reads are counted at some moment of a later test
     end if;
     return is_small;
 end $$;

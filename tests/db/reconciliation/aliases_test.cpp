@@ -76,6 +76,8 @@ private Q_SLOTS:
     }
     void aLineCompletesAnUnknownPaymentUnderItsPreparedId()
     {
+        const NewDatabases forTheirStatistics;
+        reset();
         QFETCH(const QString, known);
         QFETCH(const QString, prepared);
         QFETCH(const QString, expected);

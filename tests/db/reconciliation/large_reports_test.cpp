@@ -65,6 +65,7 @@ class LargeReportsTest : public QObject {
         const auto read = [&] {
             must(m_books->engine.exec("select pg_stat_force_next_flush()"));
             must(m_books->importer.exec("select pg_stat_force_next_flush()"));
+            sql("select pg_stat_force_next_flush()");
             return std::stoll(sql("select " + statistic));
         };
         const std::int64_t before = read();
