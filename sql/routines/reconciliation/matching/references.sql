@@ -153,10 +153,10 @@ end
 $$;
 grant execute on function tekil.payments_with_references to tekil_engine;
 
--- Which of these distinct payments the lines' references name. The acquirer's references recur after a while, so there
--- the money must be the same and both sides unique. A refund or chargeback may be partial and come much later, so it
--- needs a reference as long as an RRN. An authorization code counts only if no other reference names a payment, and
--- never where it could end an open payment or refund.
+-- Which of these distinct payments the lines' references name. The provider's own reference is enough. An acquirer's
+-- recurs after a while, so the payment must also fit the line, and a sale's reference must be unique on both sides.
+-- An authorization code counts only if no other reference names a payment, and never where it could end an open
+-- payment or refund.
 create or replace function tekil.find_among(line_ids bigint[], made_from timestamptz, made_to timestamptz,
     payment_ids uuid[]) returns table (line_id bigint, operation_id uuid, named_by text)
     language sql stable
@@ -167,14 +167,7 @@ create or replace function tekil.find_among(line_ids bigint[], made_from timesta
 as $$
     with wanted as materialized (select * from tekil.line_references(line_ids)),
     candidates as materialized (
-        select p.*, n.* from unnest(payment_ids) i (id)
-         cross join lateral (select x.operation_id, x.provider_reference, x.status, x.created_at, x.currency,
-                                    x.refund_held_minor, coalesce(x.captured_minor, x.amount_minor) as money
-                               from tekil.payment x where x.operation_id = i.id offset 0) p
-         cross join lateral (select p.provider_reference as reference, true as is_own, null::boolean as is_code
-                             union all
-                             select b.reference collate "default", false, b.is_authorization_code
-                               from tekil.bank_reference b where b.object_id = i.id offset 0) n
+        select * from tekil.references_of_payments(payment_ids) p
          where made_from is null or p.created_at between made_from and made_to),
     found as (
         select w.line_id, n.named_by, p.operation_id, w.amount_minor < 0 as follows_charge, w.ends_unknown,
@@ -186,24 +179,52 @@ as $$
           join candidates p on p.reference = w.reference and (p.is_own or p.is_code <> w.ends_unknown)
          cross join lateral (select case when p.is_own then w.named_by else 'acquirer' end as named_by) n
          where (w.ends_unknown or p.status = 'Completed' and (w.amount_minor > 0 or p.refund_held_minor = 0))
-           and case when n.named_by = 'provider' then true
-                    when p.currency <> w.currency then false
-                    when w.amount_minor < 0 and w.ends_unknown and length(w.reference) >= 10
-                    then -w.amount_minor <= p.money
-                         and (w.event_at is null or p.created_at between w.event_at - interval '540 days'
-                                                                     and w.event_at + interval '1 day')
-                    else made_from is not null
-                         and (w.ends_unknown or w.event_at is null
-                              or p.created_at between w.event_at - interval '1 day' and w.event_at + interval '1 day')
-                         and (p.money = abs(w.amount_minor)
-                              or w.instalments > 1 and abs(w.amount_minor - p.money / w.instalments) < w.instalments)
-               end)
+           and (n.named_by = 'provider'
+                or p.currency = w.currency
+                   and tekil.payment_fits_line(p.money, p.created_at, w.amount_minor, w.event_at, w.instalments,
+                                               w.reference, not w.ends_unknown, made_from is not null)))
     select f.line_id, (array_agg(f.operation_id))[1], max(f.named_by)
       from found f
      where (f.named_by = 'provider' or f.follows_charge or f.lines = 1) and f.ends_unknown = f.has_more_than_code
      group by f.line_id having count(distinct f.operation_id) = 1
 $$;
 grant execute on function tekil.find_among to tekil_engine;
+
+-- One row for each reference of these payments: their own, and those that a gateway added. Statements inline it.
+create or replace function tekil.references_of_payments(payment_ids uuid[])
+    returns table (operation_id uuid, status text, created_at timestamptz, currency text, money bigint,
+                   refund_held_minor bigint, reference text, is_own boolean, is_code boolean)
+    language sql stable
+begin atomic
+    select p.operation_id, p.status, p.created_at, p.currency, coalesce(p.captured_minor, p.amount_minor),
+           p.refund_held_minor, n.reference, n.is_own, n.is_code
+      from unnest(payment_ids) i (id)
+     cross join lateral (select x.operation_id, x.provider_reference, x.status, x.created_at, x.currency,
+                                x.refund_held_minor, x.captured_minor, x.amount_minor
+                           from tekil.payment x where x.operation_id = i.id offset 0) p
+     cross join lateral (select p.provider_reference as reference, true as is_own, null::boolean as is_code
+                         union all
+                         select b.reference collate "default", false, b.is_authorization_code
+                           from tekil.bank_reference b where b.object_id = i.id offset 0) n;
+end;
+grant execute on function tekil.references_of_payments to tekil_engine;
+
+-- Whether a payment's amount and time fit a line that shares a recurring reference with it. A refund or chargeback may
+-- be partial and come much later, which needs a reference as long as an RRN. Any other line needs a payment of the
+-- file's days, and its whole amount or one instalment. One expression, so that statements inline it.
+create or replace function tekil.payment_fits_line(paid_minor bigint, paid_at timestamptz, line_minor bigint,
+    line_at timestamptz, instalments smallint, reference text, is_code boolean, is_of_files_days boolean)
+    returns boolean
+    language sql stable parallel safe
+return case when line_minor < 0 and not is_code and length(reference) >= 10
+            then -line_minor <= paid_minor
+                 and (line_at is null or paid_at between line_at - interval '540 days' and line_at + interval '1 day')
+            else is_of_files_days
+                 and (not is_code or line_at is null
+                      or paid_at between line_at - interval '1 day' and line_at + interval '1 day')
+                 and (paid_minor = abs(line_minor)
+                      or instalments > 1 and abs(line_minor - paid_minor / instalments) < instalments) end;
+grant execute on function tekil.payment_fits_line to tekil_engine;
 
 -- Which refunds the references of these lines name. One that may recur also needs the refund's money and time, and
 -- must not be the payment's own, which many banks repeat on each of its refunds.
@@ -312,82 +333,6 @@ begin atomic
 end;
 grant execute on function tekil.payment_of_reference(bigint, text, text, text, bigint, text) to tekil_engine;
 
--- The charge that a settlement line names by an alias: in its provider reference, or else in its transaction id.
--- iyzico numbers payments and transactions separately, so one number can be both. It is no alias if it is a known
--- reference, if the line has a transaction id beside it, or if the line names another operation.
--- It has no settings of its own, so that a statement over a batch can inline it.
-create or replace function tekil.aliased_charge(provider bigint, provider_ref text, transaction_ref text, named_operation uuid)
-    returns table (reference text)
-    language sql stable
-begin atomic
-    select a.reference from tekil.charge_alias a
-     where a.provider_id = provider and a.alias = coalesce(provider_ref, transaction_ref)
-       and (a.alias !~ '^[0-9]+$'
-            or (provider_ref <> transaction_ref) is not true
-               and not exists (select from tekil.charge_alias o where o.provider_id = provider and o.reference = provider_ref)
-               and a.operation_id = coalesce((select r.operation_id from tekil.refund r where r.refund_id = named_operation),
-                                             named_operation, a.operation_id))
-    offset 0;
-end;
-grant execute on function tekil.aliased_charge(bigint, text, text, uuid) to tekil_engine;
-
--- Applies up to `most` aliases to the settlement lines that were imported before they were known. A line that named no
--- payment is matched and judged again, and its case ends. One whose case operators have ended stays as they left it.
--- It runs as the owner, because an engine cannot close a case or change a line's references.
-create or replace function tekil.match_late_aliases(most int) returns void
-    language plpgsql security definer
-    set search_path = pg_catalog
-    set enable_seqscan = off
-    set jit = off
-as $$
-declare
-    late record;
-    named bigint[];
-begin
-    for late in
-        select a.*, p.currency, p.stage is not null as is_staged from tekil.charge_alias a join tekil.payment p on p.operation_id = a.operation_id
-         where a.is_late limit most for no key update of a skip locked
-    loop
-        update tekil.charge_alias a set is_late = false where a.provider_id = late.provider_id and a.alias = late.alias;
-        named := array(
-            select l.line_id from tekil.settlement_line l
-              join tekil.settlement_consequence c on c.file_id = l.file_id and c.line_id = l.line_id and not c.is_corrected
-             where l.provider_id = late.provider_id and l.currency = late.currency and l.provider_ref in (late.alias, late.reference)
-               and l.payment_id is null and l.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')
-               and (l.provider_ref = late.reference and late.is_staged
-                    or exists (select from tekil.aliased_charge(l.provider_id, l.provider_ref, l.other_refs ->> 'modification', null)))
-               and (c.state = 'pending' or exists (select from tekil.reconciliation_case k where k.line_id = l.line_id and k.state = 'open')
-                    or c.outcome = 'other_traffic' or exists (select from tekil.settlement_posting s where s.line_id = l.line_id and s.part = 'other_traffic'))
-             order by c.consequence_id for update of c);
-        update tekil.settlement_line l set payment_id = late.operation_id, named_by = 'provider' where l.line_id = any (named);
-        update tekil.settlement_line l
-           set provider_ref = late.reference, other_refs = coalesce(l.other_refs, '{}') || jsonb_build_object('alias', late.alias)
-         where l.payment_id = late.operation_id and l.provider_ref = late.alias;
-        -- A case may have counted the charge once under each id.
-        perform tekil.review_cases(array(select k.case_id from tekil.reconciliation_case k
-                                          where k.operation_id = late.operation_id and k.kind in ('late_capture', 'duplicate_charge')));
-        continue when cardinality(named) = 0;
-
-        update tekil.reconciliation_case k set state = 'resolved', resolved_at = clock_timestamp()
-         where k.line_id = any (named) and k.state = 'open' and k.operation_id is null
-           and k.kind in ('unexpected_charge', 'unexpected_refund', 'chargeback');
-        perform tekil.pair_refunds(named);
-        perform tekil.match_lines(named, true);
-        perform tekil.match_lines(named, false);
-        update tekil.settlement_consequence c
-           set payment_id = late.operation_id, state = 'pending', outcome = null, ended_at = null, next_at = clock_timestamp()
-          from tekil.settlement_line l
-         where l.line_id = any (named) and c.file_id = l.file_id and c.line_id = l.line_id and not c.is_corrected;
-        -- Their fees are posted now.
-        update tekil.settlement_file f set cleared_line = least(f.cleared_line, l.first_line - 1)
-          from (select x.file_id, min(x.line_id) as first_line from tekil.settlement_line x where x.line_id = any (named) group by x.file_id) l
-         where f.file_id = l.file_id;
-        perform tekil.close_explained_cases(late.provider_id);
-    end loop;
-end
-$$;
-grant execute on function tekil.match_late_aliases(int) to tekil_engine;
-
 -- Says of lines that name no payment which one they are about, by another line that has one: what speaks of a charge that people have
 -- matched is about that payment, and what names only a dispute is about its chargeback's. References come again after a while.
 create or replace function tekil.name_by_match(provider_id bigint, line_ids bigint[]) returns void
@@ -410,16 +355,3 @@ as $$
        and (b.provider_ref in (l.provider_ref, l.original_ref) or b.original_ref = l.original_ref);
 $$;
 grant execute on function tekil.name_by_match(bigint, bigint[]) to tekil_engine;
-
--- The id under which a payment's charge was prepared, if it was. That is the payment's reference, unless a response has
--- replaced it. Only then are all of the provider's prepared charges read, because they have no index by payment.
-create or replace function tekil.prepared_reference(payment uuid) returns text
-    language sql stable
-begin atomic
-    select coalesce((select c.reference from tekil.prepared_charge c
-                      where c.provider_id = p.provider_id and c.reference = p.provider_reference),
-                    (select max(c.reference) from tekil.prepared_charge c
-                      where c.provider_id = p.provider_id and c.operation_id = p.operation_id))
-      from tekil.payment p where p.operation_id = payment and p.provider_reference is not null;
-end;
-grant execute on function tekil.prepared_reference(uuid) to tekil_engine;
