@@ -2095,6 +2095,8 @@ CREATE TABLE payment (
     end_event bigint,
     -- Rises about every 500,000 payments, and leads the index of keys. Search for a key in tekil.payment_by_key.
     key_generation smallint NOT NULL DEFAULT LEAST(COALESCE(pg_sequence_last_value('key_event_event_id_seq'::regclass), 0::bigint) >> 21, 32767::bigint),
+    -- Set if the derived request is of protocol version 2. Other operations have their number in a stored request.
+    order_number text,
     CONSTRAINT payment_pkey PRIMARY KEY (operation_id),
     CONSTRAINT payment_given_back CHECK ((refund_held_minor + refunded_minor + charged_back_minor) <= COALESCE(captured_minor, amount_minor)),
     CONSTRAINT payment_rules CHECK (check_payment(status, source, account_id, collection_account_id, amount_minor, captured_minor, refund_held_minor, refunded_minor, charged_back_minor, decline_code, failure_code, unknown_reason, completed_at, stage, is_compact)) NOT VALID

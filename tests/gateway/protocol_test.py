@@ -164,6 +164,26 @@ class Protocol(unittest.TestCase):
                 self.assertEqual(undescribed(body, content["application/json"]["schema"]), [])
         self.assertNotIn("private", self.lab.sql("select request_body from tekil.stored_attempt"))
 
+    def test_an_account_payments_request_is_derived_and_re_sent_with_the_same_bytes(self):
+        shop = Shop(self.lab)
+        shop.gateway.mode = "keep-alive"
+        odd = {"customerId": "\\ç/", "description": "a\u2028 \"b\" 😀", "metadata": {"ş": "\\\"\n"}}
+        for members in ({}, TEXTS, odd, *({name: value} for name, value in TEXTS.items())):
+            shop.script = lambda body: {}
+            shop.pay(**CARD)  # leaves a connection ready, so that the accept opens the attempt
+            shop.script = lambda body: {} if len(shop.sent(body["operationId"])) > 1 else None
+            payment = shop.reaches(shop.pay(wait=0, **members), "Completed")["operationId"]
+            first, second = shop.sent(payment)
+            self.assertEqual(first, second)
+            self.assertEqual(self.lab.sql(
+                f"select count(request_body), tekil.sent_order_number('{payment}') from tekil.provider_attempt"
+                f" where operation_id = '{payment}'"), f"0|{json.loads(first)['orderNumber']}", members)
+        shown = ("select count(*) from tekil.attempt_request join tekil.payment using (operation_id) join"
+                 f" tekil.merchant using (merchant_id) where name = '{shop.name}' and request_body ~ 'C-1'")
+        self.assertEqual(self.lab.sql(shown), "4")
+        self.lab.tekild(f"admin customer erase --merchant {shop.name} --customer C-1")
+        self.assertEqual(self.lab.sql(shown), "0")
+
     def test_version_1_has_the_members_of_earlier_releases(self):
         shop = Shop(self.lab, "--protocol", "1")
         self.send_every_kind(shop, {})

@@ -105,7 +105,7 @@ select a.* from console.operation_attempt a where not exists (select from tekil.
 grant select on console.provider_attempt to tekil_support, tekil_auditor, tekil_admin;
 
 -- A body that is derived from its payment, for the views that show bodies: requested, response, charge or capture.
--- A saved card's token is left out, although it is encrypted. A charge and its capture have no personal data.
+-- A saved card's token is left out, although it is encrypted. A capture has no personal data, but a charge may.
 create function console.derived_body(operation_id uuid, body text) returns text
     language sql stable security definer
     set search_path = pg_catalog
@@ -115,7 +115,8 @@ as $$
      cross join lateral (select
            case body when 'requested' then t.requested
                      when 'response' then case when t.is_staged then tekil.staged_json(t.operation_id, false) else t.response end
-                     when 'charge' then t.charge
+                     when 'charge' then case when console.reads_customers() or tekil.order_number_in(t.charge) is null
+                                             then t.charge end
                      when 'capture' then (select a.answer_body from tekil.provider_attempt a
                                            where a.operation_id = t.operation_id and a.is_derived) end) d (text)
      where t.operation_id = derived_body.operation_id

@@ -41,11 +41,10 @@ begin
     -- 1. Lock the records that are still open under these lease epochs.
     select array_agg(tekil.attempt_row(
                operation_id => l.operation_id, lease_epoch => l.lease_epoch, request_body => l.request_body,
-               invoice_id => l.invoice_id, locked_until => l.locked_until, provider_version => l.provider_version,
-               reference => l.reference)),
+               locked_until => l.locked_until, provider_version => l.provider_version, reference => l.reference)),
            min(l.locked_until), array_agg(l.operation_id) filter (where l.kind in ('refund', 'withdrawal'))
       into held, first_lease_end, outgoing
-      from (select i.*, r.kind, r.invoice_id, r.locked_until
+      from (select i.*, r.kind, r.locked_until
               from unnest(operation_ids, lease_epochs, request_bodies, provider_versions, references_)
                    as i (operation_id, lease_epoch, request_body, provider_version, reference)
               join tekil.idempotency_record r on r.operation_id = i.operation_id and r.lease_epoch = i.lease_epoch
@@ -89,8 +88,7 @@ begin
         select h.operation_id, h.lease_epoch, o.provider_id, v.version,
                coalesce(a.last_attempt, 0) + 1 as attempt, a.is_open is true as is_open,
                -- A body that can be derived from the payment is not stored.
-               nullif(h.request_body,
-                      tekil.charge_json(h.operation_id, h.invoice_id, o.amount_minor, o.currency, u.exponent))
+               nullif(h.request_body, (select t.charge from tekil.payment_text t where t.operation_id = h.operation_id))
                    as request_body,
                least(-- The end of the lease.
                      case when h.locked_until < moment + lease * 0.5 then moment + lease else h.locked_until end,
@@ -107,10 +105,9 @@ begin
                      and h.operation_id <> all (stopped) then 'event_waiting'
                     else 'send_deadline' end as refusal
           from unnest(held) h
-         cross join lateral (select x.provider_id, x.amount_minor, x.currency, x.created_at from tekil.operation x
+         cross join lateral (select x.provider_id, x.created_at from tekil.operation x
                               where x.operation_id = h.operation_id limit 1) o
           join tekil.provider v on v.provider_id = o.provider_id
-          join tekil.currency u on u.code = o.currency
          cross join lateral (
                select max(x.attempt) as last_attempt, bool_or(x.state = 'open') as is_open,
                       min(x.started_at) filter (where x.state <> 'not_sent') as first_sent_at,

@@ -37,7 +37,7 @@ $$;
 grant execute on function tekil.payment_body to tekil_engine;
 
 -- The bodies that are derived from a payment instead of being stored. The columns behind them never change after its end,
--- except that erasure removes the metadata.
+-- except that erasure removes the metadata, the customer id and the description.
 create or replace view tekil.payment_text as
 select p.operation_id,
        tekil.payment_json(p.operation_id, 'Processing', p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency, c.exponent,
@@ -45,8 +45,13 @@ select p.operation_id,
        case when p.stage is not null then (select body from tekil.staged_text(p.operation_id, true))
             else tekil.payment_json(p.operation_id, p.status, p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency, c.exponent,
                      p.provider_reference, p.decline_code, p.failure_code, p.created_at, p.completed_at, p.metadata) end as response,
-       tekil.charge_json(p.operation_id, p.invoice_id, p.amount_minor, p.currency, c.exponent) as charge, p.stage is not null as is_staged
-  from tekil.payment p join tekil.currency c on c.code = p.currency;
+       case when p.order_number is null
+            then tekil.charge_json(p.operation_id, p.invoice_id, p.amount_minor, p.currency, c.exponent)
+            else tekil.charge_json_v2(p.operation_id, p.order_number, m.name, p.invoice_id, p.amount_minor, p.currency,
+                     c.exponent, p.account_id, p.customer_id, p.payment_type, p.description, p.metadata) end as charge,
+       p.stage is not null as is_staged
+  from tekil.payment p join tekil.currency c on c.code = p.currency
+  left join tekil.merchant m on m.merchant_id = p.merchant_id; -- only queries that read the request pay for this join
 grant select on tekil.payment_text to tekil_engine;
 
 -- The JSON of a plain charge as it stands, for a response or a message that is stored.
@@ -82,3 +87,18 @@ create or replace function tekil.charge_json(operation_id uuid, invoice_id text,
     return '{"operationId":"' || operation_id::text || '","merchantReference":' || to_json(invoice_id)::text
         || ',"amount":"' || tekil.amount_text(amount_minor, exponent) || '","currency":"' || currency || '"}';
 grant execute on function tekil.charge_json(uuid, text, bigint, text, int) to tekil_engine;
+
+-- The same request in protocol version 2, and a storage format too. It relies on merchants never being renamed.
+create or replace function tekil.charge_json_v2(operation_id uuid, order_number text, merchant text, invoice_id text,
+    amount_minor bigint, currency text, exponent int, account_id bigint, customer_id text, payment_type text,
+    description text, metadata text) returns text
+    language sql stable parallel safe
+    return '{"operationId":"' || operation_id::text || '","orderNumber":"' || order_number
+        || '","merchant":' || to_json(merchant)::text || ',"merchantReference":' || to_json(invoice_id)::text
+        || ',"amount":"' || tekil.amount_text(amount_minor, exponent) || '","currency":"' || currency
+        || '","accountId":' || account_id::text
+        || coalesce(',"customerId":' || to_json(nullif(customer_id, ''))::text, '')
+        || coalesce(',"paymentType":' || to_json(nullif(payment_type, ''))::text, '')
+        || coalesce(',"description":' || to_json(nullif(description, ''))::text, '')
+        || coalesce(',"metadata":' || metadata, '') || '}';
+grant execute on function tekil.charge_json_v2 to tekil_engine;

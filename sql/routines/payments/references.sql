@@ -43,11 +43,18 @@ return case when length(number) = 20 and number ~* '^[0-9A-HJKMNP-TV-Z]+$' and o
                              '00000000000000001111111111111111')::bit(20)::int), 5, '0') end;
 grant execute on function tekil.id_prefix_of_order to tekil_engine;
 
+-- The order number of a request to a gateway, or null. It is the second member, and the first has a fixed length.
+create or replace function tekil.order_number_in(request text) returns text
+    language sql immutable parallel safe
+return case when substr(request, 55, 15) = '"orderNumber":"' then substr(request, 70, 20) end;
+grant execute on function tekil.order_number_in to tekil_engine;
+
 -- The order number that an operation was sent with. Null if its requests had none, or have been purged.
 create or replace function tekil.sent_order_number(id uuid) returns text
     language sql stable
-return (select max(substring(a.request_body from '^\{"operationId":"[^"]*","orderNumber":"(\w+)"'))
-          from tekil.stored_attempt a where a.operation_id = id);
+return coalesce((select p.order_number from tekil.payment p where p.operation_id = id),
+                (select max(tekil.order_number_in(a.request_body)) from tekil.stored_attempt a
+                  where a.operation_id = id));
 
 -- The authorization code of a payment, refund or withdrawal. A hold's comes before that of its capture.
 create or replace function tekil.authorization_code(id uuid) returns text

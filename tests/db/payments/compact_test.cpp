@@ -13,6 +13,11 @@ namespace {
 const Uuid kId = *Uuid::fromText("019b4f00-0000-7000-8000-000000000001");
 const std::string kRequest = "{\"operationId\":\"" + kId.text()
                              + "\",\"merchantReference\":\"1\",\"amount\":\"12.50\",\"currency\":\"TRY\"}";
+// Protocol version 2. Also a storage format.
+const std::string kWholeRequest
+    = "{\"operationId\":\"" + kId.text()
+      + "\",\"orderNumber\":\"019B4F00000070008000\",\"merchant\":\"shop\",\"merchantReference\":\"1\","
+        "\"amount\":\"12.50\",\"currency\":\"TRY\",\"accountId\":101,\"paymentType\":\"sale\"}";
 // A storage format: responses of existing payments are rebuilt from it.
 const std::string kResponse
     = "{\"providerReference\":\"R1\",\"operationId\":\"" + kId.text()
@@ -86,6 +91,9 @@ private Q_SLOTS:
         const QByteArray request(kRequest.c_str()), response(kResponse.c_str());
         QTest::newRow("the usual bodies") << request << response << QByteArray("0 0 0");
         QTest::newRow("another response") << request << QByteArray("{}") << QByteArray("0 1 0");
+        QTest::newRow("version 2") << QByteArray(kWholeRequest.c_str()) << response << QByteArray("0 0 0");
+        QTest::newRow("version 2, another response")
+            << QByteArray(kWholeRequest.c_str()) << QByteArray("{}") << QByteArray("0 1 0");
         QTest::newRow("another request") << QByteArray("{}") << response << QByteArray("0 1 0");
     }
     void bothFinishesReadTheSame()
@@ -100,6 +108,7 @@ private Q_SLOTS:
         QCOMPARE(full.stored(), "1 1 1"s);
         QVERIFY2(compact.shown() == full.shown(), (compact.shown() + full.shown()).c_str());
         QCOMPARE(compact.sql("select answer_body from console.provider_attempt"), response.toStdString());
+        QCOMPARE(compact.sql("select request_body from tekil.attempt_request"), request.toStdString());
         QCOMPARE(compact.sql("select count(*) from tekil.verify() where problem is not null"), "0"s);
     }
 
@@ -114,6 +123,20 @@ private Q_SLOTS:
         }
         QCOMPARE(open.stored(), "1 1 0"s);
         QCOMPARE(completed.stored(), "1 1 1"s);
+    }
+
+    // An attempt that was not sent lets the next one have another version.
+    void everyAttemptReadsAsItWasSent()
+    {
+        for (const std::string& first : {kRequest, kWholeRequest, "{}"s})
+            for (const std::string& second : {kRequest, kWholeRequest, "{}"s}) {
+                const Sent books(first);
+                books.sql("update tekil.provider_attempt set state = 'not_sent', ended_at = now()");
+                books.sql("select tekil.open_attempts('{" + kId.text() + "}', '{1}', array['" + second + "'], '"
+                          + books.instance.text() + "', '30 s', '500 ms')");
+                QCOMPARE(books.sql("select string_agg(request_body, '' order by attempt) from tekil.attempt_request"),
+                         first + second);
+            }
     }
 
     void aChargeIsCompletedOnce()

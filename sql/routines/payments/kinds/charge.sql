@@ -46,12 +46,18 @@ begin
                case when h.account_id is not null then 'account'
                     when h.credit_account_id is null then 'token'
                     else 'top_up' end as source,
-               a.send_before,
-               (a.send_before is not null and h.is_compact and h.lease_epoch = 1
-                and request_bodies[h.arrival] = tekil.charge_json(h.operation_id, h.invoice_id, h.amount_minor,
-                        h.currency, (select u.exponent from tekil.currency u where u.code = h.currency)))
-                   is true as derives_attempt
+               a.send_before, n.order_number,
+               (a.send_before is not null and h.is_compact and h.lease_epoch = 1 and h.account_id is not null
+                and request_bodies[h.arrival] = (
+                    select case when n.order_number is null
+                           then tekil.charge_json(h.operation_id, h.invoice_id, h.amount_minor, h.currency, u.exponent)
+                           else tekil.charge_json_v2(h.operation_id, n.order_number,
+                                    (select m.name from tekil.merchant m where m.merchant_id = h.merchant_id),
+                                    h.invoice_id, h.amount_minor, h.currency, u.exponent, h.account_id, h.customer_id,
+                                    h.payment_type, h.description, h.metadata) end
+                      from tekil.currency u where u.code = h.currency)) is true as derives_attempt
           from held h
+         cross join lateral (select tekil.order_number_in(request_bodies[h.arrival]) as order_number) n
           left join tekil.first_attempt(h.provider_id, provider_versions[h.arrival], h.created_at, h.locked_until,
                                         moment, lease, margin) a on true),
     payments as (
@@ -61,7 +67,7 @@ begin
                status, stage, is_compact,
                created_at, claimed_by, claim_event,
                updated_at, accepted_at, accepted_by, accept_event,
-               account_id, collection_account_id, provider_version, send_before, start_event)
+               account_id, collection_account_id, provider_version, send_before, start_event, order_number)
         select d.operation_id, d.merchant_id, d.idempotency_key, d.provider_id, d.source, d.amount_minor, d.currency,
                d.customer_id, d.payment_type, d.invoice_id, d.invoice_is_number, d.description, d.metadata,
                'Processing', case when not d.is_compact then 'Processing' end, d.is_compact,
@@ -80,7 +86,8 @@ begin
                         tekil.collection_account(d.merchant_id, d.currency)) as collection_account_id,
                case when d.derives_attempt then provider_versions[d.arrival] end as provider_version,
                case when d.derives_attempt then d.send_before end as send_before,
-               case when d.derives_attempt then nextval('tekil.key_event_event_id_seq') end as start_event
+               case when d.derives_attempt then nextval('tekil.key_event_event_id_seq') end as start_event,
+               case when d.derives_attempt then d.order_number end as order_number
           from planned d where d.has_invoice)
     select array_agg(tekil.accept_row(
                arrival => d.arrival, operation_id => d.operation_id, source => d.source, account_id => d.account_id,
@@ -161,7 +168,7 @@ begin
         update tekil.payment p
            set status = 'Failed', stage = replace(p.stage, 'Processing', 'Failed'), decline_code = d.decline_code,
                completed_at = moment, is_compact = false, accept_event = null,
-               provider_version = null, send_before = null, start_event = null
+               provider_version = null, send_before = null, start_event = null, order_number = null
           from unnest(declined) d where p.operation_id = d.operation_id
         returning d.arrival, p.*),
     invoices as (

@@ -136,6 +136,12 @@ void PeopleTest::supportSeesCustomersMasked()
     const std::string bodies
         = "select coalesce(request_body, '') || coalesce(answer_body, '') from console.provider_attempt";
     QCOMPARE(read(support, bodies), std::string());
+    desk.books.sql("update tekil.payment set order_number = '019B4F00000070008000'");
+    const std::string derived
+        = "select console.derived_body(operation_id, 'charge') ~ 'customerId' from console.payment";
+    QCOMPARE(read(support, derived), std::string());
+    db::Connection operations = desk.signedIn("operations");
+    QCOMPARE(read(operations, derived), std::string("t"));
     desk.books.sql(
         "update tekil.account set owner_name = 'Ayşe Yılmaz' where kind = 'customer'; insert into "
         "tekil.evidence_file (sha256, name, media_type, content, attached_by, at) select encode(sha256('%PDF-1'), "
