@@ -48,8 +48,8 @@ class Lab(contextlib.ExitStack):
         assert done.returncode == 0, done
         return done.stdout.strip()
 
-    def file(self, text):
-        path = self.folder / uuid.uuid4().hex
+    def file(self, text, suffix=""):
+        path = self.folder / (uuid.uuid4().hex + suffix)
         path.touch(0o600)
         path.write_text(text)
         return path

@@ -53,7 +53,7 @@ class Shop:
 
     def __init__(self, lab, *options):
         self.lab, self.name, self.results, self.script = lab, f"s{uuid.uuid4().hex[:8]}", {}, lambda request: {}
-        self.gateway = lab.enter_context(Server(self.respond))
+        self.gateway, self.profile = lab.enter_context(Server(self.respond)), "tr-pos"
         lab.tekild(f"admin provider add --name {self.name} --url {self.gateway.url} --capability idempotent",
                    "--features", "authorize,checkout,withdraw", "--timeout", "60s", *options)
         lab.sql("update tekil.provider set breaker_failures = 1000, breaker_min_calls = 1000"
@@ -110,7 +110,18 @@ class Shop:
             f"{at:%d.%m.%Y %H:%M:%S};{kind};{amount.replace('.', ',')};{names.get('order', rrn())};"
             f"{names.get('provider', '')};{names.get('rrn', '')};{names.get('code', rrn()[:6])};Başarılı\n"
             for kind, amount, names in rows)
-        self.lab.tekild(f"settlement import --provider {self.name} --profile tr-pos", self.lab.file(text))
+        self.lab.tekild(f"settlement import --provider {self.name} --profile", self.profile, self.lab.file(text))
+
+    def read_more_kinds(self):
+        """Adds the kinds of line that the shipped profile has no word for."""
+        kinds = "".join(f'{kind} = "{kind}"\n' for kind in (
+            "withdrawal", "withdrawal_return", "refund_reversal", "chargeback_reversal"))
+        shipped = (ROOT / "resources/settlement/tr-pos.toml").read_text()
+        self.profile = self.lab.file(shipped.replace("[kinds]\n", "[kinds]\n" + kinds), ".toml")
+
+    def withdraw(self, wait=60):
+        return self.call("/withdrawals", {"reference": uuid.uuid4().hex, "amount": "7.00", "currency": "TRY",
+                                          "accountId": self.account, "destination": {"token": "ba_1"}}, wait=wait)
 
     def is_matched(self, operation):
         return self.lab.sql(f"select count(*) from tekil.settlement_match where leg_id = '{operation}'") == "1"
@@ -259,13 +270,16 @@ class Protocol(unittest.TestCase):
                                  ["4.00", 3, "A2"])
 
     def sell(self, shop, path=None, amount="50.00"):
-        """Makes a sale or a refund. Returns its id, and the columns by which an extract may name it."""
+        """Makes a sale, a refund or a withdrawal. Returns its id, and the columns by which an extract may name it."""
         code, other = rrn()[:6], rrn()
         shop.script = lambda body: {"authorizationCode": code, "otherReferences": [other]}
-        made = shop.call(path, {"amount": amount}) if path else shop.pay(amount, **CARD)
+        if path == "/withdrawals":
+            made = shop.withdraw()
+        else:
+            made = shop.call(path, {"amount": amount}) if path else shop.pay(amount, **CARD)
         self.assertEqual(made["status"], "Completed")
         own = made["providerReference"]
-        return made.get("refundId", made["operationId"]), {
+        return made.get("withdrawalId") or made.get("refundId") or made["operationId"], {
             "order": {"order": shop.last()["orderNumber"]}, "lower case": {"order": shop.last()["orderNumber"].lower()},
             "reference": {"provider": own}, "rrn": {"rrn": own}, "rrn and a new id": {"rrn": own, "provider": rrn()},
             "other as id": {"provider": other}, "other as rrn": {"rrn": other}, "code": {"code": code}}
@@ -298,8 +312,73 @@ class Protocol(unittest.TestCase):
             rows.append(("Chargeback", "30.00", names[by]))
             expected.append("none" if by == "code" else sale)
         shop.import_extract(rows, days_later=3)
-        self.assertEqual(self.lab.sql("select coalesce(payment_id::text, 'none') from tekil.settlement_line"
-                                      " where kind = 'chargeback' order by line_id").split(), expected)
+        self.assertEqual(self.lab.sql("select coalesce(payment_id::text, 'none') from tekil.settlement_line join"
+                                      f" tekil.provider using (provider_id) where name = '{shop.name}'"
+                                      " order by line_id").split(), expected)
+
+    def test_a_reversal_finds_its_payment_by_every_reference_but_a_code(self):
+        shop = Shop(self.lab)
+        shop.read_more_kinds()
+        first, reversals, expected = [], [], {}
+        for by in [by for by in self.sell(shop)[1] if by != "code"]:
+            sale, of_sale = self.sell(shop)
+            _, of_refund = self.sell(shop, f"/payments/{sale}/refunds", "5.00")
+            first += [("Satış", "50.00", of_sale[by]), ("İade", "5.00", of_refund[by]),
+                      ("Chargeback", "30.00", of_sale[by])]
+            reversals += [("refund_reversal", "5.00", of_refund[by]), ("chargeback_reversal", "30.00", of_sale[by])]
+            expected[by] = sale
+        shop.import_extract(first)
+        shop.import_extract(reversals, days_later=3)
+        self.assertEqual({by: self.lab.sql(f"select count(*) from tekil.settlement_line where payment_id = '{sale}'"
+                                           " and kind like '%reversal'") for by, sale in expected.items()},
+                         dict.fromkeys(expected, "2"))
+
+    def test_a_withdrawal_is_found_by_every_reference_but_a_code(self):
+        shop = Shop(self.lab)
+        shop.read_more_kinds()
+        self.lab.tekild(f"admin merchant set --name {shop.name} --withdrawals --no-settled-only --approve-above none")
+        self.lab.tekild(f"admin provider set --name {shop.name} --capability none")
+        made = {by: self.sell(shop, "/withdrawals") for by in self.sell(shop)[1] if by != "code"}
+        for withdrawal, names in made.values():
+            for word in (next(iter(columns.values())) for columns in names.values()):
+                self.assertEqual(self.lab.sql(f"select movement_id from console.find_movements('{word}', null, null,"
+                                              " null)"), withdrawal, word)
+        shop.script = lambda body: None
+        lost = shop.reaches(shop.withdraw(wait=0), "Unknown")
+        made["lost"] = lost["withdrawalId"], {"lost": {"order": shop.last()["orderNumber"]}}
+        for kind, status in (("withdrawal", "Completed"), ("withdrawal_return", "Returned")):
+            shop.import_extract([(kind, "7.00", names[by]) for by, (_, names) in made.items()])
+            cases = self.lab.cases(shop.name)
+            self.assertEqual(({by: shop.call(f"/withdrawals/{withdrawal}")["status"]
+                               for by, (withdrawal, _) in made.items()}, cases), (dict.fromkeys(made, status), []))
+
+    def test_a_reference_that_may_have_recurred_returns_no_withdrawal(self):
+        shop, other = Shop(self.lab), Shop(self.lab)
+        shop.read_more_kinds()
+        for one in (shop, other):
+            self.lab.tekild(f"admin merchant set --name {one.name} --withdrawals --no-settled-only"
+                            " --approve-above none")
+        made = [self.sell(one, "/withdrawals")[1] for one in (shop, shop, shop, other)]
+        shared = rrn()
+        for reference in (shared, shared, "123456"):
+            shop.script = lambda body: {"otherReferences": [reference]}
+            self.assertEqual(shop.withdraw()["status"], "Completed")
+        shop.import_extract([("withdrawal_return", "6.00", made[0]["rrn"]), *(
+            ("withdrawal_return", "7.00", names)
+            for names in (made[1]["code"], made[3]["other as rrn"], {"rrn": shared}, {"rrn": "123456"}))])
+        shop.import_extract([("withdrawal_return", "7.00", made[2]["rrn"])], days_later=91)
+        self.assertEqual(self.lab.cases(shop.name), ["unexpected_withdrawal"] * 6)
+
+    def test_an_order_number_is_not_taken_for_other_traffic(self):
+        shop = Shop(self.lab)
+        self.lab.tekild(f"admin provider set --name {shop.name} --capability none --other-traffic expected")
+        sale, names = self.sell(shop)
+        shop.script = lambda body: None
+        lost = shop.reaches(shop.pay(wait=0, **CARD), "Unknown")
+        shop.import_extract([("Satış", "50.00", names["order"]), ("Satış", "51.00", {"order": "A" * 20}),
+                             ("Satış", "50.00", {"order": shop.last()["orderNumber"], "rrn": rrn()})])
+        shop.reaches(lost, "Completed")
+        self.assertEqual((shop.is_matched(sale), self.lab.cases(shop.name)), (True, []))
 
     def test_a_line_that_tekil_did_not_ask_for_opens_a_case(self):
         shop, other = Shop(self.lab), Shop(self.lab)

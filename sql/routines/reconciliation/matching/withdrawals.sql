@@ -43,7 +43,7 @@ $$;
 grant execute on function tekil.match_withdrawals to tekil_engine;
 
 -- Ties those of these lines that are about a withdrawal to it: by its id, by the provider's reference or, without an id, by the
--- merchant's reference and the amount. Each gets a consequence, and so does a withdrawal line that names none.
+-- merchant's or the bank's reference and the amount. Each gets a consequence, and so does a withdrawal line that names none.
 -- A line that was already cleared as something else is cleared again.
 create or replace function tekil.name_withdrawals(line_ids bigint[]) returns void
     language sql security definer strict -- null for no ids saves planning it
@@ -59,7 +59,8 @@ as $$
                      where l.kind in ('withdrawal', 'withdrawal_return') and l.operation_ref is null and w.reference = l.merchant_ref
                        and w.provider_id = l.provider_id and (w.amount_minor, w.currency) = (abs(l.amount_minor), l.currency)
                        and w.sendable_at is not null and w.decline_code is distinct from 'insufficient_funds'
-                       and (w.provider_reference <> l.provider_ref) is not true having count(*) = 1)) as withdrawal_id
+                       and (w.provider_reference <> l.provider_ref) is not true having count(*) = 1),
+                   tekil.withdrawal_of_bank_reference(l.line_id)) as withdrawal_id
           from unnest(line_ids) i (line_id)
          cross join lateral (select * from tekil.settlement_line x where x.line_id = i.line_id offset 0) l
          where l.withdrawal_id is null and l.is_booked and l.amount_minor <> 0
@@ -83,6 +84,34 @@ as $$
      where n.withdrawal_id is not null or n.kind in ('withdrawal', 'withdrawal_return') order by n.line_id
 $$;
 grant execute on function tekil.name_withdrawals to tekil_engine;
+
+-- The one withdrawal that a line without an operation id names by an RRN, or by a further reference of its gateway.
+-- Banks reuse those, so the reference must be as long as an RRN, and the amount and the time must fit.
+create or replace function tekil.withdrawal_of_bank_reference(line bigint) returns uuid
+    language plpgsql stable
+    set search_path = pg_catalog
+    set enable_seqscan = off
+as $$
+begin
+    return (
+        select (array_agg(w.withdrawal_id))[1]
+          from tekil.settlement_line l
+         cross join unnest(array[l.provider_ref, l.other_refs ->> 'rrn', l.other_refs ->> 'arn']) r (reference)
+         cross join lateral (
+               select x.withdrawal_id from tekil.withdrawal x
+                where x.provider_reference = r.reference and x.provider_id = l.provider_id
+               union all
+               select k.operation_id from tekil.operations_known_as(r.reference) k
+                where k.known_by = 'other_reference') n (id)
+          join tekil.withdrawal w on w.withdrawal_id = n.id
+         where l.line_id = line and l.kind in ('withdrawal', 'withdrawal_return') and l.operation_ref is null
+           and length(r.reference) >= 10
+           and (w.provider_id, w.amount_minor, w.currency) = (l.provider_id, abs(l.amount_minor), l.currency)
+           and (l.event_at is null
+                or w.created_at between l.event_at - interval '90 days' and l.event_at + interval '1 day')
+        having count(distinct w.withdrawal_id) = 1);
+end
+$$;
 
 -- What follows from a withdrawal's line: withdrawn (it completes) | returned | settled | wait, or a kind of case.
 -- A row beside an unread column may be a failed attempt, so it moves no money. Neither does one whose sign contradicts its kind.
