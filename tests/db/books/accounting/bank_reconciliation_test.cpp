@@ -63,9 +63,10 @@ private Q_SLOTS:
         QFETCH(QString, expectedItems);
         Treasury tekil;
         CardShop shop(tekil);
-        // The payout must not be late yet.
-        shop.day = QDate::fromString(QString::fromStdString(shop.books.sql("select console.banking_day(current_date)")),
-                                     Qt::ISODate);
+        // The latest banking day: its payout is not late yet, and nothing is posted on a future day.
+        const std::string latest = shop.books.sql("select max(current_date - n) from generate_series(0, 14) n "
+                                                  "where console.banking_day(current_date - n) = current_date - n");
+        shop.day = QDate::fromString(QString::fromStdString(latest), Qt::ISODate);
         QCOMPARE(shop.set("provider", shop.provider, R"("bankText":"STRIPE")"), "done");
         shop.report({{"payout", -48'500, 0, "po_550011"}});
         shop.books.sql("update tekil.payout set next_at = now()");
