@@ -371,21 +371,22 @@ class Protocol(unittest.TestCase):
 
     def test_a_reference_of_many_operations_names_none_of_them(self):
         """A batch number, say. Only the first and the last operation have the line's amount."""
-        shop = Shop(self.lab)
-        shop.read_more_kinds()
-        self.lab.tekild(f"admin merchant set --name {shop.name} --withdrawals --no-settled-only --approve-above none")
-        batch = rrn()
-        shop.script = lambda body: {"otherReferences": [batch]}
-        for amount in ("50.00", *["1.00"] * 16, "50.00"):
-            sale = shop.pay(amount, **CARD)["operationId"]
-            if amount == "50.00":
-                shop.call(f"/payments/{sale}/refunds", {"amount": "5.00"})
-                shop.withdraw()
-        shop.import_extract([(kind, amount, {"rrn": batch}) for kind, amount in (
-            ("Satış", "50.00"), ("İade", "5.00"), ("Chargeback", "30.00"), ("withdrawal_return", "7.00"))])
-        self.assertEqual(self.lab.sql("select kind, num_nonnulls(payment_id, withdrawal_id) from tekil.settlement_line"
-                                      f" where other_refs ->> 'rrn' = '{batch}' order by line_id").split(),
-                         ["sale|0", "refund|0", "chargeback|0", "withdrawal_return|0"])
+        for batch in (rrn(), "004711"):
+            shop = Shop(self.lab)
+            shop.read_more_kinds()
+            self.lab.tekild(f"admin merchant set --name {shop.name} --withdrawals --no-settled-only"
+                            " --approve-above none")
+            shop.script = lambda body: {"otherReferences": [batch]}
+            for amount in ("50.00", *["1.00"] * 16, "50.00"):
+                sale = shop.pay(amount, **CARD)["operationId"]
+                if amount == "50.00":
+                    shop.call(f"/payments/{sale}/refunds", {"amount": "5.00"})
+                    shop.withdraw()
+            shop.import_extract([(kind, amount, {"rrn": batch}) for kind, amount in (
+                ("Satış", "50.00"), ("İade", "5.00"), ("Chargeback", "30.00"), ("withdrawal_return", "7.00"))])
+            named = self.lab.sql("select kind, num_nonnulls(payment_id, withdrawal_id) from tekil.settlement_line"
+                                 f" where other_refs ->> 'rrn' = '{batch}' order by line_id")
+            self.assertEqual(named.split(), ["sale|0", "refund|0", "chargeback|0", "withdrawal_return|0"], batch)
 
     def test_an_order_number_is_not_taken_for_other_traffic(self):
         shop = Shop(self.lab)

@@ -14,13 +14,13 @@ begin atomic
     union all
     select f.refund_id, 'provider_reference' from tekil.refund f where f.provider_reference = name
     union all
-    -- The latest only, because a six-digit code recurs about once in a million payments. A long reference of so many
-    -- operations is a batch's or a terminal's. It names none, since a caller could take it for unique among these.
+    -- The latest only, because a six-digit code recurs about once in a million payments. A further reference of so
+    -- many operations may be a batch number. It names none, since a caller could take it for unique among these.
     select b.operation_id, case when b.is_authorization_code then 'authorization_code' else 'other_reference' end
       from (select l.*, count(*) over () as found
               from (select x.operation_id, x.is_authorization_code from tekil.bank_reference x
                      where x.reference = name order by x.operation_id desc limit 16) l) b
-     where b.found < 16 or length(name) < 10;
+     where b.found < 16 or b.is_authorization_code;
 end;
 grant execute on function tekil.operations_known_as to tekil_engine;
 
