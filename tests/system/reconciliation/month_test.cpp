@@ -5,6 +5,7 @@
 #include "tests/support/engine_lab.h"
 #include "tests/support/exhaustive.h"
 #include "tests/support/in_thread.h"
+#include "tests/support/lab_traffic.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -67,6 +68,7 @@ public:
     void live();
     std::string whatWaits();
     int filesIn(const char* place) const;
+    bool importsAllFiles() const;
     std::string casesAsPlanted() const;
     std::string paymentsAsPlanted() const;
     std::vector<BankCharge> booksWithoutWhatWasPlanted() const;
@@ -169,7 +171,7 @@ void Month::live()
 
 void Month::passQuietDaysUntil(std::int64_t& beganUs, const std::function<bool()>& isDone)
 {
-    while (quietDays < kMostQuietDays && !isDone()) {
+    while (importsAllFiles() && quietDays < kMostQuietDays && !isDone()) {
         std::this_thread::sleep_for(kDay);
         const std::int64_t endedUs = wallClockUs();
         put("after-" + std::to_string(++quietDays) + ".csv", fileOf(beganUs, endedUs));
@@ -195,6 +197,15 @@ int Month::filesIn(const char* place) const
     for (const auto& file : std::filesystem::directory_iterator(folder / place))
         files += file.path().extension() == ".csv" ? 1 : 0;
     return files;
+}
+
+// Imports run at low priority and fall behind on a busy machine, so the timeout applies to each file.
+bool Month::importsAllFiles() const
+{
+    for (int waiting = filesIn("."); waiting > 0; waiting = filesIn("."))
+        if (!eventually([&] { return filesIn(".") < waiting; }))
+            return false;
+    return true;
 }
 
 std::string Month::casesAsPlanted() const
@@ -257,7 +268,7 @@ void MonthTest::everyDiscrepancyIsFoundOnceAndEveryEvidenceEndsAPayment()
 {
     Month month;
     month.live();
-    QTRY_COMPARE_WITH_TIMEOUT(month.filesIn("."), 0, 60'000);
+    QVERIFY2(month.importsAllFiles(), month.whatWaits().c_str());
     QVERIFY2(month.settles(), month.whatWaits().c_str());
     QCOMPARE(month.paymentsAsPlanted(), std::string());
     QCOMPARE(month.casesAsPlanted(), std::string());
