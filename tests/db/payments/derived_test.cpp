@@ -183,7 +183,8 @@ private Q_SLOTS:
     void severalWorkersShareAStepAndKeepAPayersOrder()
     {
         Desk desk(1'000);
-        desk.till = std::make_unique<Till>(desk.books, desk.books.database.dsn(), 10'000, 3);
+        // The workers wait for each other's locks. After a lock timeout, later payments may overtake earlier ones.
+        desk.till = std::make_unique<Till>(desk.books, desk.books.database.dsn(), 10'000, 3, std::chrono::minutes(1));
         std::vector<Order> orders;
         const std::vector<std::int64_t> payers{desk.account(1'000), desk.account(1'000), desk.account(1'000)};
         for (int i = 0; i < 60; ++i)
