@@ -1,9 +1,8 @@
 -- Accounts, their entries and their reservations.
 
--- Accounts by number, with what stands on them wherever their posting mode keeps it. Posted is available + reserved, on the
--- account's normal side; it may be more than a bigint holds where both are large, so it is a numeric here and text on its
--- way to a window. What is not folded yet is part of what is available.
--- The balance is looked up for each row: joined, a page far down would read the balances of all accounts before it.
+-- Accounts by number, with their balances in any posting mode. The posted balance is available plus reserved, on the
+-- account's normal side. It is a numeric, because that sum can exceed a bigint. Appended credits count as available.
+-- Each row looks its balance up, because a join would read the balances of all earlier pages.
 create view console.account as
 select a.account_id, a.kind, a.purpose,
        case when a.kind = 'customer' and not (select console.reads_customers()) then '•••' || right(a.owner_name, 2)
@@ -19,9 +18,9 @@ select a.account_id, a.kind, a.purpose,
   left join tekil.provider v on v.provider_id = a.provider_id;
 grant select on console.account to tekil_support, tekil_auditor, tekil_admin;
 
--- Whether an account's entries add up to what stands on it, of one snapshot: its checkpoint and what came since, at most
--- 200,000 entries; nothing is said where they are more. A difference counts only where all entries were added up
--- (from_first), since an entry may have been committed later than the checkpoint thought: the engines' check measures it anew.
+-- Whether an account's entries add up to its balance, in one snapshot. It reads the checkpoint and at most 200,000
+-- later entries, and has no result beyond that. A difference counts only if all entries were summed (from_first),
+-- because an entry may have committed after its checkpoint. The engines' check then sums them again.
 create view console.account_check as
 select a.account_id, a.posted_minor, p.account_id is null as from_first, coalesce(p.entries, 0) + e.entries as entries,
        case when e.entries <= 200000 then
@@ -69,7 +68,7 @@ as $$
 $$;
 grant execute on function console.posted_before to tekil_support, tekil_auditor, tekil_admin;
 
--- About how many accounts there are, as the planner last counted; a list never counts its table.
+-- The planner's estimate of the number of accounts, so that no list has to count them.
 create view console.account_estimate as
 select case when c.reltuples >= 0 then c.reltuples::bigint end as accounts
   from pg_catalog.pg_class c where c.oid = 'tekil.account'::pg_catalog.regclass;
@@ -167,7 +166,7 @@ grant execute on function console.account_series(bigint, timestamptz, timestampt
 create view console.active_reservation as select r.operation_id, r.account_id from tekil.active_reservation r;
 grant select on console.active_reservation to tekil_support, tekil_auditor, tekil_admin;
 
--- What is held for a payment, a refund of it, a withdrawal or a case of theirs, and how the hold ended.
+-- The money reserved for a payment, a refund, a withdrawal or a case, and how each reservation ended.
 create view console.balance_reservation as
 select r.operation_id, r.holder, coalesce(f.operation_id, (
            select k.subject from tekil.case_reservation x join tekil.reconciliation_case k using (case_id)
@@ -185,7 +184,7 @@ select r.operation_id, r.holder, coalesce(f.operation_id, (
   left join tekil.refund f on r.holder = 'refund' and f.refund_id = r.operation_id;
 grant select on console.balance_reservation to tekil_support, tekil_auditor, tekil_admin;
 
--- The checks of the books of the last day, and how far the pass over all accounts has come.
+-- The ledger integrity checks of the last day, and the progress of the pass over all accounts.
 create view console.books_check as
 select b.check_id, b.ended_at, (extract(epoch from b.ended_at) * 1000000)::bigint as ended_us,
        (extract(epoch from b.ended_at - b.started_at) * 1000000)::bigint as took_us, b.accounts, b.entries, b.transactions,
@@ -194,14 +193,14 @@ select b.check_id, b.ended_at, (extract(epoch from b.ended_at) * 1000000)::bigin
   from tekil.books_check b cross join tekil.books_turn t;
 grant select on console.books_check to tekil_support, tekil_auditor, tekil_admin;
 
--- What does not hold in the books now.
+-- The problems that the ledger integrity check currently finds.
 create view console.books_problem as
 select p.kind, p.subject, p.problem, (extract(epoch from p.found_at) * 1000000)::bigint as found_us,
        (extract(epoch from p.seen_at) * 1000000)::bigint as seen_us
   from tekil.books_problem p;
 grant select on console.books_problem to tekil_support, tekil_auditor, tekil_admin;
 
--- What a check found on each side of the books, by currency; text where it may be larger than a bigint.
+-- The debits and credits that an integrity check found, by currency. A sum that can exceed a bigint is text.
 create view console.books_total as
 select b.check_id, t.currency, c.exponent, t.credit, t.debit
   from console.books_check b
@@ -209,7 +208,7 @@ select b.check_id, t.currency, c.exponent, t.credit, t.debit
   join tekil.currency c on c.code = t.currency;
 grant select on console.books_total to tekil_support, tekil_auditor, tekil_admin;
 
--- What a capture of this payment would write: the rows of tekil.charge_effect, with the accounts' names.
+-- The entries that completing this payment would post: the rows of tekil.charge_effect, with the accounts' names.
 create function console.charge_entries(operation_id uuid)
     returns table (line smallint, account_id bigint, owner_name text, amount_minor bigint, currency text, exponent smallint)
     language sql stable security definer
@@ -226,8 +225,8 @@ as $$
 $$;
 grant execute on function console.charge_entries(uuid) to tekil_support, tekil_auditor, tekil_admin;
 
--- The accounts that are posted to most: how many entries the last minute wrote on each, and how it is posted to. The twenty
--- that the latest payments touched most often are counted, so that it costs the same however many accounts there are.
+-- The busiest accounts, with the last minute's entries and the posting mode of each. It counts only the twenty that the
+-- latest payments used most, so its cost does not grow with the number of accounts.
 create view console.hot_account as
 with recent as (
     select p.account_id, p.collection_account_id from tekil.payment p
@@ -254,7 +253,7 @@ comment on view console.hot_account is
     'hot_account_rate: postings a second on each account, averaged over the last minute; at most twenty accounts.';
 grant select on console.hot_account to tekil_support, tekil_auditor, tekil_admin;
 
--- Ledger entries with the account they stand on; credits positive, debits negative.
+-- Ledger entries with their accounts. Credits are positive, and debits negative.
 create view console.ledger_entry as
 select e.transaction_id, t.operation_id, t.kind, e.line, e.account_id,
        case when a.kind = 'customer' and not (select console.reads_customers()) then '•••' || right(a.owner_name, 2)

@@ -34,7 +34,7 @@ end
 $$;
 grant execute on function console.active_alarms() to tekil_support, tekil_auditor, tekil_admin;
 
--- Says that an alarm is known.
+-- Acknowledges an alarm.
 create function console.acknowledge(client_action_id uuid, kind text, subject text) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -52,7 +52,7 @@ end
 $$;
 grant execute on function console.acknowledge(uuid, text, text) to tekil_operations;
 
--- What people said to alarms; until: it is silent that long.
+-- Operators' acknowledgements and snoozes of alarms. A snooze lasts to `until`.
 create view console.alarm_answer as
 select a.answer_id, a.kind, a.subject, a.answer, a.reason, o.login as answered_by, (extract(epoch from a.until) * 1000000)::bigint as until_us,
        (extract(epoch from a.at) * 1000000)::bigint as at_us
@@ -96,7 +96,7 @@ end
 $$;
 grant execute on function console.resume_outgoing(uuid, text) to tekil_admin;
 
--- Silences an alarm for some minutes, at most eight hours, with a reason.
+-- Snoozes an alarm for some minutes, at most eight hours, with a reason.
 create function console.shelve(client_action_id uuid, kind text, subject text, minutes int, reason text) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog

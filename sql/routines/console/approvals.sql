@@ -1,6 +1,6 @@
 -- Requests for actions, and their decisions.
 
--- Asks for an act that another person decides. The same client action id gets the first answer again.
+-- Requests an action, for another operator to approve. A repeated client action id gets the first result.
 create function console.request_action(client_action_id uuid, kind text, object_id text, object_version bigint,
     effect_hash text, amount_minor bigint, reason_code text, reason text, evidence jsonb) returns jsonb
     language plpgsql security definer
@@ -21,7 +21,8 @@ end
 $$;
 grant execute on function console.request_action(uuid, text, text, bigint, text, bigint, text, text, jsonb) to tekil_support, tekil_auditor, tekil_admin;
 
--- Approves, rejects or sends back another person's request, as it was seen: its version and effect hash say what.
+-- Approves, rejects or sends back another operator's request. The version and the effect hash identify what the
+-- approver saw.
 create function console.decide_action(client_action_id uuid, request_id uuid, request_version int, effect_hash text,
     decision text, reason text) returns jsonb
     language plpgsql security definer
@@ -41,7 +42,7 @@ end
 $$;
 grant execute on function console.decide_action(uuid, uuid, int, text, text, text) to tekil_support, tekil_auditor, tekil_admin;
 
--- Takes one's own request back before it is decided.
+-- Withdraws the caller's own request before it is decided.
 create function console.withdraw_action(client_action_id uuid, request_id uuid) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -59,7 +60,7 @@ end
 $$;
 grant execute on function console.withdraw_action(uuid, uuid) to tekil_support, tekil_auditor, tekil_admin;
 
--- What an act would do, and the hash that a request for it is bound to; or the answer why it cannot be asked for.
+-- The effect of an action, and the hash that binds a request to it; or the reason why it cannot be requested.
 create function console.preview_action(kind text, object_id text, amount_minor bigint, evidence jsonb) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -157,7 +158,8 @@ as $$
 $$;
 grant execute on function console.operation_names(jsonb) to tekil_support, tekil_auditor, tekil_admin;
 
--- What became of one's own act: its stored answer, or that it never arrived. Of somebody else's act it tells nothing.
+-- The stored result of one of the caller's own actions, or that it never arrived. It reveals nothing about another
+-- operator's action.
 create function console.act(client_action_id uuid) returns jsonb
     language sql stable security definer
     set search_path = pg_catalog
@@ -171,9 +173,9 @@ as $$
 $$;
 grant execute on function console.act(uuid) to tekil_support, tekil_auditor, tekil_admin;
 
--- What was asked for and how far it is, by (created_at, request_id). The words and the evidence are masked for support, except
--- to whoever wrote them. may_decide: this person, as things stand; the database decides again.
--- A volatile function among the columns would keep the planner from the list's index: hence statement_timestamp().
+-- Approval requests and their states, by (created_at, request_id). Support sees the reason and the evidence only of its
+-- own. may_decide says whether the caller may decide it now; the decision itself checks again. It uses
+-- statement_timestamp(), because a volatile function would keep the planner from the list's index.
 create view console.action_request as
 select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.version, r.object_version, r.effect_hash,
        case when console.reads_customers() or jsonb_typeof(r.effect -> 'entries') is distinct from 'array' then r.effect
@@ -263,7 +265,7 @@ select d.request_id, d.decision, o.login as decided_by,
   from tekil.action_decision d join tekil.operator o on o.operator_id = d.decided_by;
 grant select on console.action_decision to tekil_support, tekil_auditor, tekil_admin;
 
--- The way a request has taken, one row a change of state.
+-- A request's history, with a row for each change of state.
 create view console.action_step as
 select s.request_id, s.version, s.from_state, s.to_state, s.cause, (extract(epoch from s.at) * 1000000)::bigint as at_us
   from tekil.action_state_change s;
@@ -293,7 +295,7 @@ as $$
 $$;
 grant execute on function console.action_items(uuid) to tekil_support, tekil_auditor, tekil_admin;
 
--- The kinds of acts that need two people, and whether this person may ask for them or decide them.
+-- The kinds of action that need approval, and whether the caller may request or approve each.
 create view console.action_kind as
 select k.kind, k.object, k.moves_money, k.needs_evidence, k.enabled, k.meaning,
        coalesce((select t.may_request from tekil.action_right t join tekil.operator o on o.role = t.role
@@ -303,12 +305,12 @@ select k.kind, k.object, k.moves_money, k.needs_evidence, k.enabled, k.meaning,
   from tekil.action_kind k;
 grant select on console.action_kind to tekil_support, tekil_auditor, tekil_admin;
 
--- The reasons that each kind of act may be asked for with.
+-- The reason codes of each kind of action.
 create view console.action_reason as
 select r.kind, r.code, r.meaning, r.is_offered from tekil.action_reason r;
 grant select on console.action_reason to tekil_support, tekil_auditor, tekil_admin;
 
--- The limits that hold. A null value: none.
+-- The limits in force. A null value means no limit.
 create view console.limit as
 select l.limit_id, l.measure, m.unit, m.meaning, l.kind, l.role, l.currency, l.value, m.may_be_none, m.at_least, m.at_most, l.version,
        (extract(epoch from l.changed_at) * 1000000)::bigint as changed_us

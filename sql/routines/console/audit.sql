@@ -1,6 +1,6 @@
 -- The audit log and the integrity checks.
 
--- Who did what, for auditors and who sets up. A row without a number waits for its seal. Pages go by (at, entry_id).
+-- The audit log. A row without a number is not sealed yet. Page it by (at, entry_id).
 create view console.audit_log as
 select l.entry_id, c.number, l.at, (extract(epoch from l.at) * 1000000)::bigint as at_us, l.actor_kind, l.actor, l.act,
        l.subject, l.client_action_id, l.facts,
@@ -25,8 +25,8 @@ select c.number, l.entry_id, l.at, to_char(l.at at time zone 'UTC', 'YYYY-MM-DD"
   left join tekil.audit_seal s on s.last_number = c.number;
 grant select on console.audit_chain to tekil_auditor, tekil_admin;
 
--- The last seal of the audit log, for consoles to keep: a log that later lacks this number with this hash was cut or
--- written anew. Null before the first seal.
+-- The audit log's last seal, for consoles to keep, or null before the first. A log that later lacks this number with
+-- this hash was truncated or rewritten.
 create function console.audit_head() returns jsonb
     language sql stable security definer
     set search_path = pg_catalog

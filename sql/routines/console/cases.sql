@@ -1,7 +1,7 @@
 -- Cases and disputes, and the business days by which they are due.
 
--- What people must look at, newest first by (opened_us, case_id), and the acts of two people that can end it. What the provider said is masked for support. Its age and
--- the day on which it is due are counted in business days, from the provider's own day on which it was opened.
+-- Cases, newest first by (opened_us, case_id), with the approved actions that can end each. The provider's text is
+-- masked for support. A case's age and due day count business days, from the provider's day on which it opened.
 create view console.reconciliation_case as
 select c.case_id, c.kind, c.severity, k.meaning, c.state, c.operation_id, m.merchant_id, m.name as merchant, p.idempotency_key,
        p.invoice_id, coalesce(p.stage, p.status) as payment_status, p.account_id, v.name as provider, c.at_risk_minor, c.currency, r.exponent,
@@ -41,7 +41,7 @@ as $$
 $$;
 grant execute on function console.case_evidence(bigint) to tekil_support, tekil_auditor, tekil_admin;
 
--- Every truth that was told for a case, by (at, truth); what the provider said is masked for support.
+-- Everything that was reported about a case, by (at, truth). The provider's text is masked for support.
 create view console.reconciliation_case_fact as
 select f.case_id, f.kind, f.truth,
        case when console.reads_customers() then f.facts
@@ -51,9 +51,8 @@ select f.case_id, f.kind, f.truth,
   from tekil.reconciliation_case_fact f;
 grant select on console.reconciliation_case_fact to tekil_support, tekil_auditor, tekil_admin;
 
--- The business day that an instant belongs to where days begin at `cut_off` of the zone's clock: from noon on it is the next
--- day that begins. By the days' own beginnings, so that they follow each other without a gap where the clock is changed; a
--- time that comes twice counts as its first.
+-- The business day of an instant, if days begin at `cut_off` in the zone. A cut-off from noon on begins the next day.
+-- Days follow each other without a gap when the clock changes, and a time that occurs twice counts as its first.
 create function console.settlement_day(at timestamptz, cut_off time, zone text) returns date
     language sql stable strict
     set search_path = pg_catalog

@@ -11,6 +11,7 @@ as $$
 $$;
 grant execute on function console.open_clearing_items() to tekil_support, tekil_auditor, tekil_admin;
 
+-- The rows of console.open_clearing_items, as a view.
 create view console.clearing_item as
 select concat_ws(':', i.provider_id, i.currency, i.kind, i.subject) as item_id, v.name as provider, i.currency, r.exponent, i.kind, i.subject,
        i.reference, i.amount_minor, i.since, (extract(epoch from i.since) * 1000000)::bigint as since_us,
@@ -21,7 +22,7 @@ select concat_ws(':', i.provider_id, i.currency, i.kind, i.subject) as item_id, 
   join tekil.currency r on r.code = i.currency;
 grant select on console.clearing_item to tekil_support, tekil_auditor, tekil_admin;
 
--- console.clearing_item in two parts, for a page: the items with an index by `since`, and the few others.
+-- The items of console.clearing_item that have an index by `since`. For a page, add console.other_clearing_items.
 create view console.indexed_clearing_item as
 select concat_ws(':', i.provider_id, i.currency, i.kind, i.subject) as item_id,
        (select v.name from tekil.provider v where v.provider_id = i.provider_id) as provider, i.currency,
@@ -31,6 +32,7 @@ select concat_ws(':', i.provider_id, i.currency, i.kind, i.subject) as item_id,
   from tekil.plain_clearing_item i;
 grant select on console.indexed_clearing_item to tekil_support, tekil_auditor, tekil_admin;
 
+-- The few items of console.clearing_item that console.indexed_clearing_item lacks.
 create function console.other_clearing_items() returns setof console.clearing_item
     language sql stable security definer rows 100
     set search_path = pg_catalog

@@ -102,8 +102,8 @@ $$;
 grant execute on function console.export_size(date, date, text, boolean, bytea)
     to tekil_support, tekil_auditor, tekil_admin;
 
--- console.period_export returns nothing until it has made every line. Joined as in tekil.export_text, these two
--- return the same lines part by part.
+-- The parts of an export. console.period_export returns nothing until it has made every line, whereas this function and
+-- console.export_lines, joined as in tekil.export_text, return the same lines part by part.
 create function console.export_parts(first_day date, last_day date, report text, is_summed boolean, chart bytea)
     returns table (day date, since timestamptz, until timestamptz)
     language sql stable security definer rows 10
@@ -115,6 +115,7 @@ $$;
 grant execute on function console.export_parts(date, date, text, boolean, bytea)
     to tekil_support, tekil_auditor, tekil_admin;
 
+-- The lines of one part of an export. `of_day`, `since` and `until` come from console.export_parts.
 create function console.export_lines(first_day date, last_day date, report text, is_summed boolean, chart bytea,
     with_totals boolean, of_day date, since timestamptz, until timestamptz) returns setof text
     language sql stable security definer rows 1000

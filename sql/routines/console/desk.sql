@@ -1,6 +1,6 @@
 -- Assignments, notes and the handover.
 
--- Takes a payment or a case to work on.
+-- Assigns a payment or a case to the caller.
 create function console.take(client_action_id uuid, kind text, id text) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -18,7 +18,7 @@ end
 $$;
 grant execute on function console.take(uuid, text, text) to tekil_operations;
 
--- Has the provider asked at once how an Unknown payment ended.
+-- Requests an immediate status inquiry for an Unknown payment.
 create function console.ask_now(client_action_id uuid, id text) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -36,14 +36,14 @@ end
 $$;
 grant execute on function console.ask_now(uuid, text) to tekil_operations;
 
--- Who works on what.
+-- The assignee of each item.
 create view console.desk_item as
 select t.kind, t.object_id, o.login as taken_by, t.operator_id = (select m.operator_id from tekil.bound_operator m where m.login = session_user) as is_mine,
        (extract(epoch from t.at) * 1000000)::bigint as taken_us
   from tekil.desk_take t join tekil.operator o on o.operator_id = t.operator_id;
 grant select on console.desk_item to tekil_support, tekil_auditor, tekil_admin;
 
--- Hands what one has taken to somebody else on the desk; with a null login, gives it back.
+-- Reassigns one of the caller's items to another operator. A null login unassigns it.
 create function console.hand_over(client_action_id uuid, kind text, id text, login text) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -130,7 +130,7 @@ end
 $$;
 grant execute on function console.handover(timestamptz) to tekil_support, tekil_auditor, tekil_admin;
 
--- Notes on the desk. Support reads only its own, and the answers that ended referrals.
+-- Operators' notes. Support reads only its own, and the replies that ended referrals.
 create view console.note as
 select n.note_id, n.kind, n.object_id,
        case when console.reads_customers() or o.login = session_user
@@ -176,8 +176,9 @@ end
 $$;
 grant execute on function console.refer(uuid, text, text) to tekil_support;
 
--- One act of a person on up to 1,000 payments: take, hand_over (the words: to whom; null gives back), note (the words),
--- dismiss (the words: why) or ask_now. One id, one answer: the facts say how many were done, and why the others were not.
+-- One action on up to 1,000 payments: take, hand_over, note, dismiss or ask_now. `words` is the new assignee (null
+-- unassigns), the note, or the reason for dismissing. The result's facts count the payments that were changed, and say
+-- why the others were not.
 create function console.work_on_payments(client_action_id uuid, act text, ids text[], words text) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog

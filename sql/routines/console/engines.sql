@@ -1,6 +1,6 @@
 -- Engines and providers, as they run now.
 
--- The engines that were started on this database, the age of their last sign of life, and what that means.
+-- The engines that were started on this database, with the age of each one's last heartbeat and its status.
 create view console.engine_instance as
 select i.instance_id, i.program, i.version, i.host, i.pid, i.roles, i.http,
        (extract(epoch from i.started_at) * 1000000)::bigint as started_us,
@@ -15,7 +15,7 @@ select i.instance_id, i.program, i.version, i.host, i.pid, i.roles, i.http,
   from tekil.engine_instance i;
 grant select on console.engine_instance to tekil_support, tekil_auditor, tekil_admin;
 
--- Who moves the money, and how each one's settlement files are read.
+-- The providers, and how each one's settlement files are read.
 create view console.provider as
 select v.provider_id, v.name, v.settlement_profile, v.can_inquiry from tekil.provider v;
 grant select on console.provider to tekil_support, tekil_auditor, tekil_admin;
@@ -35,7 +35,7 @@ select v.name as provider,
  group by v.provider_id;
 grant select on console.provider_health to tekil_support, tekil_auditor, tekil_admin;
 
--- How each engine that runs stands with each provider: its circuit breaker, what is in flight, the usual time.
+-- Each running engine's view of each provider: its circuit breaker, the calls in flight and the usual response time.
 create view console.provider_state as
 select s.instance_id, i.program, i.host, s.provider_id, v.name as provider, s.breaker, s.in_flight, s.usual_ms,
        (extract(epoch from s.since) * 1000000)::bigint as since_us,

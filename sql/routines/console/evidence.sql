@@ -9,7 +9,7 @@ as $$
 $$;
 grant execute on function console.outcome_evidence(uuid) to tekil_support, tekil_auditor, tekil_admin;
 
--- Keeps a PDF, PNG or CSV file of at most 10 MiB as evidence; its SHA-256 is in the answer's facts.
+-- Stores a PDF, PNG or CSV file of at most 10 MiB as evidence. Its SHA-256 is in the result's facts.
 create function console.attach_evidence(client_action_id uuid, name text, content bytea) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -27,7 +27,7 @@ end
 $$;
 grant execute on function console.attach_evidence(uuid, text, bytea) to tekil_operations, tekil_admin;
 
--- A file that was attached as evidence, by its SHA-256. No row for who may not see it, or where there is none.
+-- An evidence file, by its SHA-256. There is no row if it does not exist, or if the caller may not see it.
 create function console.evidence(sha256 text)
     returns table (name text, media_type text, content bytea, attached_by text, at_us bigint)
     language sql stable security definer
@@ -40,14 +40,14 @@ as $$
 $$;
 grant execute on function console.evidence(text) to tekil_operations, tekil_auditor, tekil_admin;
 
--- What was attached, without its content: that is console.evidence(sha256). Its name is masked for support.
+-- The evidence files, without their content, which console.evidence returns. Their names are masked for support.
 create view console.evidence_file as
 select f.sha256, case when console.reads_customers() then f.name end as name, f.media_type, length(f.content) as bytes,
        o.login as attached_by, (extract(epoch from f.at) * 1000000)::bigint as at_us
   from tekil.evidence_file f join tekil.operator o on o.operator_id = f.attached_by;
 grant select on console.evidence_file to tekil_support, tekil_auditor, tekil_admin;
 
--- What evidence there is.
+-- The kinds of evidence.
 create view console.evidence_kind as
 select e.kind, e.needs_file, e.meaning from tekil.evidence_kind e;
 grant select on console.evidence_kind to tekil_support, tekil_auditor, tekil_admin;

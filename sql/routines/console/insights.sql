@@ -34,7 +34,7 @@ as $$
 $$;
 grant execute on function console.insights to tekil_support, tekil_auditor, tekil_admin;
 
--- For the filter disputed:.
+-- The payments that have a dispute, for the filter `disputed:`.
 create view console.disputed_payment as
 select d.operation_id from tekil.disputed_payment d;
 grant select on console.disputed_payment to tekil_support, tekil_auditor, tekil_admin;
@@ -82,7 +82,7 @@ as $$
 $$;
 grant execute on function console.insight_reasons to tekil_support, tekil_auditor, tekil_admin;
 
--- For the filter latency:.
+-- The providers' response times, for the filter `latency:`.
 create view console.provider_response as
 select r.operation_id, r.attempt, (extract(epoch from r.ended_at) * 1000000)::bigint as ended_us, r.ms, r.is_slow
   from tekil.provider_response r;

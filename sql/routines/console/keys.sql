@@ -67,7 +67,7 @@ end
 $$;
 grant execute on function console.key_requests(bigint, text) to tekil_support, tekil_auditor, tekil_admin;
 
--- What is stored under a key: the request's fingerprint, its lease, the answer that repeats get.
+-- What is stored under a key: the request's fingerprint, its lease, and the response that retries get.
 create view console.idempotency_record as
 select r.operation_id, m.name as merchant, r.idempotency_key, r.kind, r.status, r.hash_version,
        encode(r.request_hash, 'hex') as request_hash, r.account_id, r.payment_type, r.invoice_id, r.invoice_is_number,
@@ -90,7 +90,7 @@ select r.operation_id, m.name as merchant, r.idempotency_key, r.kind, r.status, 
    and (r.shrunk_at is null or r.shrunk_at is not null); -- lets a search by key use the index of each
 grant select on console.idempotency_record to tekil_support, tekil_auditor, tekil_admin;
 
--- The history of keys: with a payment, or of a key that was refused before one existed.
+-- The history of each key, including keys that were refused before a payment existed.
 create view console.key_event as
 select k.event_id, k.operation_id, k.merchant_id, m.name as merchant, k.idempotency_key, k.kind, k.instance_id, k.facts,
        (extract(epoch from k.at) * 1000000)::bigint as at_us

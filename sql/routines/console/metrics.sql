@@ -226,8 +226,8 @@ select t.pid, t.login, t.application, t.blocked_by, (extract(epoch from t.first_
  where t.seen_at > statement_timestamp() - interval '10 seconds' and (t.first_seen_at < t.seen_at or t.waiting_since is not null);
 grant select on console.open_transaction to tekil_support, tekil_auditor, tekil_admin;
 
--- One row: the oldest open payments by their index, what is taken up again after an engine's end, which engines live.
--- PL/pgSQL keeps the plan, which takes longer to make than to run.
+-- One row with the oldest open payments, the payments that were taken over, and the running engines. PL/pgSQL keeps the
+-- plan, which takes longer to make than to run.
 create function console.overview()
     returns table (oldest_processing uuid, processing_us bigint, oldest_unknown uuid, unknown_us bigint,
         recovering bigint, alive bigint, draining bigint, last_beat_us bigint, server_now_us bigint)
@@ -264,15 +264,16 @@ end
 $$;
 grant execute on function console.overview() to tekil_support, tekil_auditor, tekil_admin;
 
--- How many payments are in each state and, where they are open, how much money is held for them: from counters.
+-- The number of payments in each state, and the money reserved for the open ones. It reads counters.
 create view console.payment_count as
 select n.status, n.currency, c.exponent, n.payments,
        case when n.status in ('Processing', 'Unknown', 'Authorized') then n.amount_minor::bigint end as held_minor
   from tekil.counted_payments n join tekil.currency c on c.code = n.currency;
 grant select on console.payment_count to tekil_support, tekil_auditor, tekil_admin;
 
--- The last sixty whole seconds: how many payments came and how many took each way. `seen` is false where no engine gave
--- a sign of life: nothing is known of such a second. A checkout or a hold counts when it ends; Canceled is not a failure.
+-- The last sixty whole seconds: how many payments arrived, and how many took each path. `seen` is false for a second
+-- without any engine's heartbeat, about which nothing is known. A checkout or an authorization counts when it ends, and
+-- Canceled is not a failure.
 create view console.payment_flow as
 select (extract(epoch from s.second) * 1000000)::bigint as second_us,
        count(f.second) > 0

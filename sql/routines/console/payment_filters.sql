@@ -126,7 +126,7 @@ end
 $$;
 grant execute on function console.payment_spans to tekil_support, tekil_auditor, tekil_admin;
 
--- The payments of the same customer as this payment, this one among them: also for those who read the customer masked.
+-- The payments of this payment's customer, including itself. It also serves roles that read customers masked.
 create function console.payments_beside(operation uuid) returns setof uuid
     language sql stable security definer rows 50
     set search_path = pg_catalog
@@ -137,9 +137,9 @@ as $$
 $$;
 grant execute on function console.payments_beside(uuid) to tekil_support, tekil_auditor, tekil_admin;
 
--- The payments that others know by this name, and what the name is: a provider's reference of it (reference) or of a refund
--- of it, a refund's id (refund), the id or key of a capture or cancellation (step),
--- or a key that was refused because this payment had paid the invoice (refused_key).
+-- The payments that a name identifies, and the kind of name: a provider's reference of the payment (reference) or of
+-- its refund, a refund's id (refund), the id or key of a capture or cancellation (step), or a key that was refused
+-- because this payment had paid the invoice (refused_key).
 create function console.payments_known_as(name text) returns table (operation_id uuid, known_as text)
     language sql stable security definer rows 2
     set search_path = pg_catalog
@@ -174,9 +174,8 @@ as $$
 $$;
 grant execute on function console.payments_known_as(text) to tekil_support, tekil_auditor, tekil_admin;
 
--- The payments of the customer with this id: as it is given, in upper case or in lower case.
--- Whoever reads ids masked may ask for one that they were told, and
--- learns no other.
+-- The payments of the customer with this id, as given or in upper or lower case. A role that reads ids masked can look
+-- up one that it knows, and learns no other.
 create function console.payments_of_customer(customer text) returns setof uuid
     language sql stable security definer rows 50
     set search_path = pg_catalog
@@ -197,7 +196,7 @@ end
 $$;
 grant execute on function console.payments_of_customer_between to tekil_support, tekil_auditor, tekil_admin;
 
--- The payments of the customer of an invoice, named as "merchant/invoice": for those who read the customer masked.
+-- The payments of an invoice's customer, for roles that read customers masked. Name the invoice as "merchant/invoice".
 create function console.payments_of_invoices_customer(invoice text) returns setof uuid
     language sql stable security definer rows 50
     set search_path = pg_catalog

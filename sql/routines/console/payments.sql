@@ -80,7 +80,7 @@ select s.payment_id as operation_id, p.stage as status, s.is_manual, s.return_ur
   left join tekil.provider_kind k on k.kind = v.kind;
 grant select on console.staged_payment to tekil_support, tekil_auditor, tekil_admin;
 
--- The way a payment has taken, one row a change of state.
+-- A payment's history, with a row for each change of state.
 create view console.payment_state_change as
 select s.operation_id, s.version, s.from_status, s.to_status, s.cause, s.instance_id,
        (extract(epoch from s.at) * 1000000)::bigint as at_us
@@ -131,9 +131,9 @@ union all
 select p.operation_id, p.stage from tekil.payment p where p.stage in ('Processing', 'Unknown');
 grant select on console.open_operation to tekil_support, tekil_auditor, tekil_admin;
 
--- Payments whose outcome is not known: why, what is held,
--- how often the provider was asked, when last and when again, who works on it, and what was asked for.
--- A staged payment has the start and the inquiries of its open step, or else of its doubt.
+-- Unknown payments, with the reason, the reserved money, the number of status inquiries, the last and the next one, the
+-- assignee and the open request. A two-step payment has the start and the inquiries of its open operation, or else
+-- those since it became Unknown.
 create view console.unknown_payment as
 select r.operation_id, r.created_at, (extract(epoch from r.created_at) * 1000000)::bigint as created_us, r.amount_minor,
        r.currency, c.exponent, r.invoice_id, r.idempotency_key, m.name as merchant, r.provider_id, v.name as provider,
@@ -181,7 +181,7 @@ select r.refund_id, r.operation_id, r.created_at, (extract(epoch from r.created_
  where r.status = 'Unknown';
 grant select on console.unknown_refund to tekil_support, tekil_auditor, tekil_admin;
 
--- About how many payments there are, as the planner last counted; a list never counts its table.
+-- The planner's estimate of the number of payments, so that no list has to count them.
 create view console.payment_estimate as
 select case when c.reltuples >= 0 then c.reltuples::bigint end as payments
   from pg_catalog.pg_class c where c.oid = 'tekil.payment'::pg_catalog.regclass;

@@ -165,7 +165,7 @@ as $$
                 else 'fully_refunded' end
 $$;
 
--- The outcomes of the case's Unknown operation come first, because the other actions need one. Then those of its kind.
+-- The possible actions of a case. The outcomes of its Unknown operation come first, because the other actions need one.
 create function console.case_actions(of_case bigint) returns jsonb
     language plpgsql stable security definer
     set search_path = pg_catalog

@@ -139,7 +139,8 @@ end
 $$;
 grant execute on function console.file_evidence() to tekil_support, tekil_auditor, tekil_admin;
 
--- suggested, listed, absent or none; or similar, if an unmatched line has the amount, so that absence proves nothing.
+-- What the files in console.file_evidence say of one operation: suggested, listed, absent or none. It is similar if an
+-- unmatched line has the amount, so that absence proves nothing.
 create function console.file_says(evidence jsonb, id text, provider text, currency text, amount_minor bigint)
     returns text
     language sql stable

@@ -1,6 +1,6 @@
 -- Who is signed in, and what the console may expect of this database.
 
--- The contract of schema console: a console that needs another number says so and acts on nothing.
+-- The contract version of schema console. A console that needs another number says so, and takes no action.
 create function console.version() returns int
     language sql immutable parallel safe
     set search_path = pg_catalog
@@ -18,7 +18,7 @@ select 'currency', c.currency from (select t.currency from tekil.payment_total t
                                     union select a.currency from tekil.account a where a.kind = 'system') c;
 grant select on console.filter_choice to tekil_support, tekil_auditor, tekil_admin;
 
--- Who is signed in, as what, and what this database is: the facts of the window's frame.
+-- The caller's login and role, and this database's identity, as the window shows them.
 create function console.session() returns table (login text, role text, disabled boolean, database_name text,
         server_version text, schema_version int, server_now_us bigint)
     language sql stable security definer
@@ -33,7 +33,7 @@ as $$
 $$;
 grant execute on function console.session() to tekil_support, tekil_auditor, tekil_admin;
 
--- Says that a person has opened a console, and what that console tells of itself; the audit log keeps it.
+-- Records in the audit log that an operator has opened a console, with that console's description of itself.
 create function console.open_session(client jsonb default '{}') returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog

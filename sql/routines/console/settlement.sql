@@ -1,7 +1,8 @@
 -- Settlement files, their lines, and payouts.
 
--- Files that tell what providers booked, newest first by (imported_at, file_id), with what each says of itself. Its day is the
--- first that it covers, by the provider's own clock; null where it proves no period. posted_lines is set while a large file is being posted.
+-- Settlement files, newest first by (imported_at, file_id), with what each declares. A file's day is the first that it
+-- covers, in the provider's time zone, or null if it proves no period. posted_lines is set while a large file is being
+-- posted.
 create view console.settlement_file as
 select f.file_id, v.name as provider, f.name, f.profile, f.format, f.kind, f.channel, f.state, f.why, f.proof, f.completeness,
        f.findings, f.sums, f.read_count, f.inserted_count, f.known_count, f.skipped_count, f.rejected_count, f.content_bytes,
@@ -16,8 +17,8 @@ select f.file_id, v.name as provider, f.name, f.profile, f.format, f.kind, f.cha
   join tekil.provider v on v.provider_id = f.provider_id;
 grant select on console.settlement_file to tekil_support, tekil_auditor, tekil_admin;
 
--- The lines of settlement files, by (file_id, line_id), each with the payment that it is about and the rule by which it settles
--- it. What the provider and the merchant call it is masked for support.
+-- The lines of settlement files, by (file_id, line_id), each with its payment and the rule that matched it. The
+-- provider's and the merchant's references are masked for support.
 create view console.settlement_line as
 select l.line_id, l.file_id, l.record_no, l.physical_line, l.kind, l.provider_type, l.is_booked, l.amount_minor, l.currency,
        c.exponent, l.fee_minor, l.payment_id, l.refund_id, l.named_by, m.rule, p.invoice_id, n.name as merchant,
@@ -35,8 +36,8 @@ select l.line_id, l.file_id, l.record_no, l.physical_line, l.kind, l.provider_ty
   left join tekil.currency c on c.code = l.currency;
 grant select on console.settlement_line to tekil_support, tekil_auditor, tekil_admin;
 
--- What a settlement file leaves open: lines that settle nothing yet, and payments and refunds that it should have and lacks; with the case
--- that was opened for it. The difference is the file's money less ours: what it tells and our books do not have is above zero.
+-- A settlement file's open items, each with its case: unmatched lines, and payments and refunds that the file should
+-- list. The difference is the file's amount less the ledger's, so it is positive if the file has more.
 create view console.settlement_exception as
 select x.consequence_id, x.file_id, x.line_id, l.physical_line, l.kind, x.payment_id, x.state, x.outcome, k.case_id,
        -- The first condition only chooses the index that leaves out a file's settled refunds.
@@ -68,7 +69,7 @@ select x.consequence_id, x.file_id, x.line_id, l.physical_line, l.kind, x.paymen
                                  case when l.occurrence > 1 then md5(l.line_key || ' ' || l.occurrence)::uuid else l.line_key end, x.payment_id);
 grant select on console.settlement_exception to tekil_support, tekil_auditor, tekil_admin;
 
--- Records of settlement files that could not be read, with why and the first of their bytes; these may name people, and are
+-- The unreadable records of settlement files, with the reason and their first bytes. These may name people, so they are
 -- masked for support.
 create view console.settlement_reject as
 select r.file_id, r.record_no, r.physical_line, r.why, case when console.reads_customers() then r.raw end as raw, r.reason
@@ -79,9 +80,9 @@ grant select on console.settlement_reject to tekil_support, tekil_auditor, tekil
 create view console.settlement_rule as select r.rule, r.meaning from tekil.settlement_rule r;
 grant select on console.settlement_rule to tekil_support, tekil_auditor, tekil_admin;
 
--- What may be the same money, the newest by proposal_id. state: proposed; accepted or refused by people; overtaken, where one
--- side has been matched otherwise. A proposal is accepted by the act force_match on object_id, with evidence beside
--- what proves it; it is refused by console.refuse_proposal.
+-- Suggested matches, newest by proposal_id. `state` is proposed; accepted or refused by operators; or overtaken, if one
+-- side was matched otherwise. Accept one with the action force_match on object_id and its evidence, and refuse one with
+-- console.refuse_proposal.
 create view console.settlement_proposal as
 select p.proposal_id, p.rule, u.meaning, p.line_id, l.file_id, f.name as file_name, l.physical_line,
        coalesce(l.provider_ref, l.other_refs ->> 'bank', l.merchant_ref) as line_reference, l.amount_minor, l.currency, r.exponent,
@@ -113,7 +114,7 @@ select p.proposal_id, p.rule, u.meaning, p.line_id, l.file_id, f.name as file_na
   left join tekil.merchant m on m.merchant_id = y.merchant_id;
 grant select on console.settlement_proposal to tekil_support, tekil_auditor, tekil_admin;
 
--- Says that what is proposed to be the same money is not. One person may: it changes no payment and no account.
+-- Refuses a suggested match. It needs no approval, because it changes no payment and no account.
 create function console.refuse_proposal(client_action_id uuid, proposal_id bigint, reason text) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -130,9 +131,9 @@ end
 $$;
 grant execute on function console.refuse_proposal(uuid, bigint, text) to tekil_operations;
 
--- What should come to bank accounts and what came of it, by (pays_on, payout_id). It is late after three business days.
--- Of several parts the last one's arrival is told. state: held (its file waits for two people), expected, late, written_off, arrived, short, over,
--- failed, offset (later deductions left nothing). A negative amount is a debit of the bank account.
+-- Payouts and their deposits, by (pays_on, payout_id). A payout is late after three business days. Of several parts,
+-- the last one's deposit is shown. `state` is held (its file awaits approval), expected, late, written_off, arrived,
+-- short, over, failed, or offset (later deductions left nothing). A negative amount is a debit of the bank account.
 create view console.payout as
 select p.payout_id, v.name as provider, p.file_id, f.name as file_name, p.line_id, p.names[1] as reference, p.merchant_no,
        p.card_scheme, p.amount_minor, p.currency, r.exponent, p.pays_on, console.due_day(console.banking_day(p.pays_on), 3) as due_on,
@@ -155,14 +156,15 @@ select p.payout_id, v.name as provider, p.file_id, f.name as file_name, p.line_i
   left join tekil.payout_arrival a on a.payout_id = p.payout_id and a.arrival_id = s.arrival_id;
 grant select on console.payout to tekil_support, tekil_auditor, tekil_admin;
 
--- The parts in which payouts came, by (payout_id, part). Each has the deposits of its arrival: console.deposit.
+-- The parts in which payouts were received, by (payout_id, part). console.deposit has each part's deposits.
 create view console.payout_arrival as
 select a.payout_id, a.part, a.arrival_id, a.arrived_minor, a.rule, a.made_by, (extract(epoch from a.at) * 1000000)::bigint as matched_us
   from tekil.payout_arrival a;
 grant select on console.payout_arrival to tekil_support, tekil_auditor, tekil_admin;
 
--- What came to bank accounts by their statements, by (came_on, line_id), each once; without an arrival it is not known to be a payout. Of
--- what is held, the file waits for two people. What the bank took back is not among them, and neither is a returned withdrawal.
+-- The credits on bank statements, each once, by (came_on, line_id). One without an arrival is not matched to a payout,
+-- and a held one is in a file that awaits approval. Deposits that the bank reversed and returned withdrawals are left
+-- out.
 create view console.deposit as
 select d.line_id, d.file_id, f.name as file_name, l.physical_line, l.other_refs ->> 'bank' as bank_reference, d.amount_minor,
        d.currency, r.exponent, d.came_on, a.arrival_id, f.consequences = 'held' as is_held

@@ -17,7 +17,7 @@ end
 $$;
 grant execute on function console.upload_begin(uuid, text, bigint, text) to tekil_operations;
 
--- One piece of a file that was announced, by its number from 0. It may be sent again and changes nothing then, so it needs no id.
+-- Stores one chunk of an announced file, numbered from 0. A repeat changes nothing, so it needs no action id.
 create function console.upload_chunk(upload_id uuid, number int, content bytea) returns jsonb
     language sql security definer
     set search_path = pg_catalog
@@ -26,7 +26,7 @@ as $$
 $$;
 grant execute on function console.upload_chunk(uuid, int, bytea) to tekil_operations;
 
--- Says that all pieces were sent; the length and the SHA-256 are proved here.
+-- Ends an upload, and verifies its length and SHA-256.
 create function console.upload_end(client_action_id uuid, upload_id uuid) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -43,7 +43,7 @@ end
 $$;
 grant execute on function console.upload_end(uuid, uuid) to tekil_operations;
 
--- Ends a job that one has started.
+-- Cancels one of the caller's own jobs.
 create function console.cancel_job(client_action_id uuid, job_id uuid) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -60,7 +60,7 @@ end
 $$;
 grant execute on function console.cancel_job(uuid, uuid) to tekil_operations;
 
--- What engines do with files that people brought, by (requested_at, job_id). Support sees counts, and neither names nor records.
+-- The engines' jobs on uploaded files, by (requested_at, job_id). Support sees counts, but no names or records.
 create view console.job as
 select j.job_id, j.kind, j.upload_id, case when console.reads_customers() then u.name end as file_name, u.size_bytes,
        j.provider_id, v.name as provider, j.profile, j.state, j.phase, j.done_bytes, j.total_bytes,
@@ -83,7 +83,7 @@ select j.job_id, j.kind, j.upload_id, case when console.reads_customers() then u
   left join tekil.provider v on v.provider_id = j.provider_id;
 grant select on console.job to tekil_support, tekil_auditor, tekil_admin;
 
--- Keeps the next version of how a source writes its files; `version` is the one that was changed, null for a new one.
+-- Saves the next version of a settlement profile. `version` is the one that was edited, or null for a new profile.
 create function console.save_profile(client_action_id uuid, name text, content text, version int) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -100,8 +100,7 @@ end
 $$;
 grant execute on function console.save_profile(uuid, text, text, int) to tekil_operations, tekil_admin;
 
--- How sources write their settlement files, each in its latest version: those that are shipped, as an engine told, and the
--- house's own.
+-- The latest version of each settlement profile: the shipped ones, as an engine stored them, and the operators' own.
 create view console.settlement_profile as
 select p.name, p.content, p.version, case p.version when 0 then 'shipped' else 'entry' end as origin, p.state, p.problem,
        o.login as changed_by, p.at as changed_at, p.title, (extract(epoch from p.at) * 1000000)::bigint as changed_us,
@@ -110,7 +109,7 @@ select p.name, p.content, p.version, case p.version when 0 then 'shipped' else '
  where not exists (select from tekil.settlement_profile n where n.name = p.name and n.version > p.version);
 grant select on console.settlement_profile to tekil_support, tekil_auditor, tekil_admin;
 
--- Has an engine preview an upload or import it. No provider, no profile: told from the file.
+-- Has an engine preview or import an upload. A null provider or profile is detected from the file.
 create function console.start_job(client_action_id uuid, kind text, upload_id uuid, provider_id bigint, profile text) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
@@ -145,7 +144,7 @@ end
 $$;
 grant execute on function console.start_job(uuid, text, uuid, bigint, text, jsonb) to tekil_operations;
 
--- Lets go of an upload that nothing was imported from.
+-- Discards an upload from which nothing was imported.
 create function console.upload_drop(client_action_id uuid, upload_id uuid) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog
