@@ -131,6 +131,7 @@ foreach(script layers routines sources paths wording migrations selftest unity_s
 endforeach()
 
 add_test(NAME docs.links COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/links.py")
+add_test(NAME docs.console_schema COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/console_schema.py")
 if(TEKIL_UI)
   add_test(NAME docs.commands
     COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/commands.py" "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
@@ -166,7 +167,7 @@ tekil_tests(db db/schema tekil_db)
 add_custom_target(schema
   COMMAND ${CMAKE_COMMAND} -E env TEKIL_WRITE_SCHEMA=1 TEKIL_TEST_CLASS=SchemaTest $<TARGET_FILE:test_db_schema> theSnapshotIsCurrent
   COMMAND ${CMAKE_COMMAND} -E env TEKIL_WRITE_SCHEMA=1 TEKIL_TEST_CLASS=ReportRulesTest $<TARGET_FILE:test_db_schema> theSnapshotIsCurrent
-  COMMENT "Writing sql/schema.sql and the tables of docs/provider-reports.md")
+  COMMENT "Writing sql/schema.sql and the tables of docs/report-rules.md")
 tekil_tests(db jobs tekil_jobs)
 tekil_tests(db payments tekil_test_books tekil_sandbox)
 tekil_tests(db payments/stages tekil_test_books)
@@ -189,6 +190,7 @@ tekil_tests(db monitoring/overview tekil_test_books)
 tekil_tests(db monitoring/metrics tekil_test_books)
 tekil_tests(system monitoring/metrics tekil_test_lab tekil_sandbox)
 tekil_tests(system payments tekil_test_lab OpenSSL::SSL)
+tekil_tests(system payments/failures tekil_test_lab)
 tekil_tests(system payments/messages tekil_test_lab tekil_db)
 tekil_tests(system providers tekil_test_lab tekil_providers)
 tekil_tests(system payments/refunds tekil_test_lab)

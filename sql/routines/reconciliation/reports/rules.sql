@@ -1,4 +1,4 @@
--- The rule for every kind, state and provider report. docs/provider-reports.md explains the names, and its tables are generated from here.
+-- The rule for every kind, state and provider report. docs/report-rules.md explains the names, and its tables are generated from here.
 -- Each grid starts with its kind and its reports; the other lines start with a state. A cell is one of:
 --   apply, repeat, stale
 --   payment       apply it as a report about the step's payment

@@ -57,7 +57,7 @@ private Q_SLOTS:
         const auto read = [](const std::string& path) {
             return (std::ostringstream() << std::ifstream(path).rdbuf()).str();
         };
-        const std::string path = test::sourceDirectory() + "/docs/provider-reports.md", page = read(path);
+        const std::string path = test::sourceDirectory() + "/docs/report-rules.md", page = read(path);
         const std::string wanted = page.substr(0, page.find("### charge"))
                                    + database.sql(
                                        read(test::sourceDirectory() + "/tests/db/db/schema/report_tables.sql"));
@@ -65,7 +65,7 @@ private Q_SLOTS:
             std::ofstream(path) << wanted;
         QVERIFY2(
             read(path) == wanted,
-            "the tables in docs/provider-reports.md are stale; regenerate them with: packaging/build release schema");
+            "the tables in docs/report-rules.md are stale; regenerate them with: packaging/build release schema");
     }
 };
 

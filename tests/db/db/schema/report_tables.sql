@@ -1,4 +1,4 @@
--- tekil.report_rule as the Markdown tables of docs/provider-reports.md.
+-- tekil.report_rule as the Markdown tables of docs/report-rules.md.
 with line as (
     select kind, place / 10000 as grid, min(place) as place,
            '| State | ' || string_agg(report, ' | ' order by place) || E' |\n|' || repeat(' --- |', count(*)::int + 1) as head,
