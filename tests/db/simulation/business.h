@@ -1,4 +1,4 @@
-// The model's merchants and accounts, and who owns the money at the provider (docs/books.md).
+// The model's merchants and accounts, and who owns the money at the provider (docs/owners.md).
 #pragma once
 
 #include "tests/db/simulation/dice.h"
