@@ -48,9 +48,6 @@ def anchor_problems():
         for link in LINK.finditer(prose(page)):
             target = page.parent / link[1] if link[1] else page
             if link[2] and target.suffix == ".md":
-                # The console's guide links within one language: payments.md is payments.en.md there.
-                if link[1] and len(page.suffixes) == 2:
-                    target = target.with_suffix("".join(page.suffixes))
                 yield from target_problems(page, link, target)
 
 

@@ -38,10 +38,7 @@ for name in documents + checked:
                 problems.append((name, line_of(content, start + m.start()), "paths", "there is no %s" % m[0]))
     if name.endswith(".md"):
         folder = os.path.dirname(name)
-        # A page of the guide links to another one in its own language: payments.md is payments.en.md there.
-        language = re.search(r"\.[a-z]{2}\.md$", name)
         for m in list(LINK.finditer(content)) + list(OWN_FILE.finditer(content)):
-            target = m[1].removesuffix(".md") + language[0] if language and m[1].endswith(".md") else m[1]
-            if not exists(os.path.join(folder, target)) and not exists(target):
+            if not exists(os.path.join(folder, m[1])) and not exists(m[1]):
                 problems.append((name, line_of(content, m.start()), "paths", "there is no %s" % m[1]))
 finish(list(set(problems)))

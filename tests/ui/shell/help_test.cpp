@@ -79,8 +79,8 @@ private Q_SLOTS:
             shootScreens(*text->window(), u"help-"_s + page);
             setLanguage(language);
             for (const QString& link : linksOf(*text->document())) {
-                QVERIFY2(link.endsWith(u".md"_s), qPrintable(page + u" leads to "_s + link));
-                next << link.chopped(3);
+                QVERIFY2(link.endsWith(ending), qPrintable(page + u" leads to "_s + link));
+                next << link.chopped(ending.size());
             }
         }
         QCOMPARE(unread, QStringList());
