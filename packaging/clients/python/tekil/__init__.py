@@ -1,4 +1,4 @@
-"""Client for Tekil's merchant API. See docs/integration.md in Tekil's manual."""
+"""Client for Tekil's merchant API. See docs/clients.md in Tekil's manual."""
 from .async_client import AsyncTekil
 from .bodies import (Account, Dispute, Entry, Event, Operation, Payment, Problem, Refund, Resource, Transfer,
                      Withdrawal)

@@ -1,4 +1,4 @@
-"""One write, taken through the procedure of docs/integration.md#retry-procedure."""
+"""One write, taken through the procedure of docs/api.md#retry-procedure."""
 import json
 import re
 from collections.abc import Mapping

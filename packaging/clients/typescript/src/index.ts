@@ -1,4 +1,4 @@
-// Client for Tekil's merchant API. See docs/integration.md in Tekil's manual.
+// Client for Tekil's merchant API. See docs/clients.md in Tekil's manual.
 export * from './bodies.js';
 export { Tekil, type Filters, type Options } from './client.js';
 export { statusOf, type PaymentResult, type Result } from './results.js';

@@ -1,4 +1,4 @@
-// One write, taken through the procedure of docs/integration.md#retry-procedure.
+// One write, taken through the procedure of docs/api.md#retry-procedure.
 import type { Json, Kind, Operation, Problem, Resource } from './bodies.js';
 import type { OpenSends } from './open_sends.js';
 import { classify, classifyStep, conflict, pending, type AnyResult } from './results.js';
