@@ -5,7 +5,7 @@ from xml.etree import ElementTree
 from tree import exists, finish, read
 
 TURKISH = "resources/translations/tekil_tr.ts"
-# Phrases that docs/glossary.md has a standard term for, and that have no other use in the console.
+# Phrases that resources/translations/README.md has a standard term for, and that have no other use in the console.
 RETIRED = re.compile(r"\b(give[ns]? back|gave back|hand(ed)? over|take(n| it)? back|kept aside"
                      r"|deciders?|two people|dual approval|the books"
                      r"|what follows|unclean end|shelved?|süzge[cç]\w*|karar veren|üye iş yeri)\b", re.IGNORECASE)
