@@ -15,20 +15,38 @@ install(PROGRAMS packaging/install-postgres DESTINATION "${tekil_data}")
 # An error message names this script by its place relative to the programs, also in a build that is not installed.
 configure_file(packaging/install-postgres share/tekil-server/install-postgres COPYONLY)
 install(DIRECTORY packaging/backup DESTINATION "${tekil_data}" USE_SOURCE_PERMISSIONS)
-install(DIRECTORY packaging/cluster DESTINATION "${tekil_data}" USE_SOURCE_PERMISSIONS OPTIONAL PATTERN __pycache__ EXCLUDE)
+install(DIRECTORY packaging/cluster DESTINATION "${tekil_data}" USE_SOURCE_PERMISSIONS OPTIONAL
+  PATTERN __pycache__ EXCLUDE PATTERN README.md EXCLUDE)
 
-# The documents keep their places in the source tree, so that their links work.
-install(FILES README.md ARCHITECTURE.md CHANGELOG.md TYPE DOC)
+# The README, and every file that its links lead to. They keep their places in the source tree, so that the links work.
+set(unread README.md)
+set(documents README.md)
+while(unread)
+  list(POP_FRONT unread document)
+  cmake_path(GET document PARENT_PATH folder)
+  install(FILES "${document}" DESTINATION "${CMAKE_INSTALL_DOCDIR}/${folder}")
+  if(document MATCHES "\\.md$")
+    file(READ "${PROJECT_SOURCE_DIR}/${document}" text)
+    string(REPLACE "](" "@link@" text "${text}") # a bracket would join the items of a list
+    string(REGEX MATCHALL "@link@[^)#]+" links "${text}")
+    list(FILTER links EXCLUDE REGEX ":")
+    list(TRANSFORM links REPLACE "@link@" "")
+    foreach(link IN LISTS links)
+      cmake_path(APPEND folder "${link}" OUTPUT_VARIABLE target)
+      cmake_path(NORMAL_PATH target)
+      if(NOT target IN_LIST documents AND EXISTS "${PROJECT_SOURCE_DIR}/${target}")
+        list(APPEND documents "${target}")
+        list(APPEND unread "${target}")
+      endif()
+    endforeach()
+  endif()
+endwhile()
 install(DIRECTORY docs TYPE DOC)
 # The example shop imports the Python client from here.
 install(DIRECTORY packaging/clients/python/tekil DESTINATION "${CMAKE_INSTALL_DOCDIR}/packaging/clients/python"
   PATTERN __pycache__ EXCLUDE PATTERN py.typed EXCLUDE)
 install(FILES packaging/clients/LICENSE DESTINATION "${CMAKE_INSTALL_DOCDIR}/packaging/clients")
 install(DIRECTORY resources/help resources/settlement DESTINATION "${CMAKE_INSTALL_DOCDIR}/resources" PATTERN schema27 EXCLUDE)
-foreach(folder app/bank app/bench core/providers core/reconciliation/readers sql sql/routines/reconciliation/payouts
-    sql/routines/reconciliation/files)
-  install(FILES ${folder}/README.md DESTINATION "${CMAKE_INSTALL_DOCDIR}/${folder}")
-endforeach()
 
 install(CODE "
   set(bindir [[${CMAKE_INSTALL_BINDIR}]])
@@ -56,4 +74,8 @@ endforeach()
 install(FILES packaging/remote/console.conf packaging/remote/sesman.ini packaging/remote/xrdp.ini
   packaging/remote/keyboard/xrdp_keyboard.ini DESTINATION /etc/tekil/remote ${remote})
 install(FILES packaging/remote/keyboard/km-0000041f.ini packaging/remote/keyboard/km-0001041f.ini DESTINATION /etc/xrdp ${remote})
-install(FILES docs/remote-desktop.md DESTINATION share/doc/tekil-remote ${remote})
+# This package has no other page of the manual, so the links to those become text.
+file(READ docs/remote-desktop.md text)
+string(REGEX REPLACE "\\[([^]]*)\\]\\(([a-z-]+\\.md)[^)]*\\)" "\\1 (`\\2` in the package `tekil-server`)" text "${text}")
+file(WRITE "${PROJECT_BINARY_DIR}/remote-desktop.md" "${text}")
+install(FILES "${PROJECT_BINARY_DIR}/remote-desktop.md" DESTINATION share/doc/tekil-remote ${remote})

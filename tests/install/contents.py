@@ -92,7 +92,7 @@ class Packages(unittest.TestCase):
 
     def test_the_server_ships_its_data_files_and_documents(self):
         folders = {f"{folder}/{name}" for folder in ("backup", "cluster")
-                   for name in files(ROOT / "packaging" / folder)}
+                   for name in files(ROOT / "packaging" / folder) - {"README.md"}}
         self.assertEqual(files(SERVER / "usr/share/tekil-server"),
                          {"roles.sql", "openapi.json", "provider-openapi.json",
                           "tekil.rules.yml", "install-postgres"} | folders)
@@ -100,15 +100,18 @@ class Packages(unittest.TestCase):
             self.assertFalse((package / "usr/share/tekil").exists(), "under ~/.local, that is the default workspace")
         self.assertEqual(files(DOCS / "docs"), files(ROOT / "docs"))
 
-    def test_the_deployment_pages_have_working_links_and_a_runbook_for_every_alarm(self):
-        pages = {name: (DOCS / f"docs/{name}.md").read_text()
-                 for name in ("deployment", "alarms", "backups", "restore", "upgrades", "providers", "scaling")}
-        links = set(re.findall(r"\]\((?!https:)([^)#]+)", "".join(pages.values())))
-        self.assertEqual({link for link in links if not (DOCS / "docs" / link).exists()}, set())
+    def test_every_link_of_every_document_works(self):
+        links = {(page, link) for page in Path(SCRATCH.name).rglob("*.md")
+                 for link in re.findall(r"\]\((?!\w+:)([^)#]+)", page.read_text())}
+        self.assertIn((DOCS / "README.md", "docs/how-it-works.md"), links)
+        self.assertEqual({(page, link) for page, link in links if not (page.parent / link).exists()}, set())
+
+    def test_the_runbook_has_every_alarm(self):
         rules = (SERVER / "usr/share/tekil-server/tekil.rules.yml").read_text()
         alarms = set(re.findall(r'alarm="(\w+)"', rules) + re.findall(r"alert: (\w+)\n(?!.*alarm=)", rules))
         self.assertGreater(len(alarms), 20)
-        rows = "".join(re.findall(r"^\| [^|]+", pages["alarms"].partition("## Runbook")[2], re.M))
+        runbook = (DOCS / "docs/alarms.md").read_text().partition("## Runbook")[2]
+        rows = "".join(re.findall(r"^\| [^|]+", runbook, re.M))
         self.assertEqual(alarms - set(re.findall(r"`(\w+)`", rows)), set())
 
     def test_the_manual_pages_name_every_option_and_command(self):
