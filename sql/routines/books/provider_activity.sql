@@ -34,8 +34,7 @@ as $$
     having case when count(*) > 0 then tekil.has_unreported(a.provider_id, period) end -- once for each provider
 $$;
 
--- Whether a provider has an operation in a period that no applied report lists. Beyond 200,000 payments at a generic provider that
--- also charges accounts, it assumes so.
+-- Whether a provider has an operation in a period that no applied report lists.
 create or replace function tekil.has_unreported(provider bigint, period tstzrange) returns boolean
     language plpgsql stable
     set search_path = pg_catalog
@@ -45,11 +44,6 @@ as $$
 declare
     held constant bigint[] := array(select f.file_id from tekil.settlement_file f
                                      where f.provider_id = provider and f.consequences = 'held' and f.state = 'imported');
-    charges_accounts constant boolean := (select v.kind = 'generic' from tekil.provider v where v.provider_id = provider) and (
-        not (select s.noted @> period from tekil.provider_activity_span s where s.only_row)
-        or exists (select from tekil.provider_activity a
-                    where a.quarter >= lower(period) and a.quarter < upper(period) and a.provider_id = provider
-                      and a.has_account_payments is not false));
 begin
     return exists (
         select from tekil.idempotency_record r
@@ -69,21 +63,55 @@ begin
         select from tekil.withdrawal w
          where w.provider_id = provider and w.sendable_at >= lower(period) and w.sendable_at < upper(period) and w.status <> 'Failed'
            and not exists (select from tekil.settlement_line l where l.withdrawal_id = w.withdrawal_id and l.file_id <> all (held))
-           and not exists (select from tekil.deposit d where d.withdrawal_id = w.withdrawal_id and d.place > 0)
-        union all
-        select from (select o.id, row_number() over () as place
-                       from (select p.operation_id from tekil.payment p
-                              where p.created_at >= lower(period) and p.created_at < upper(period) and p.provider_id = provider
-                                and p.source = 'account' and p.status = 'Completed'
-                             union all
-                             select r.refund_id from tekil.refund r
-                              where r.created_at >= lower(period) and r.created_at < upper(period) and r.provider_id = provider and r.status = 'Completed'
-                                and (select p.source from tekil.payment p where p.operation_id = r.operation_id) = 'account') o (id)) a
-         where charges_accounts
-           and (a.place > 200000 or not exists (
-                select from tekil.settlement_match m
-                 where m.leg_id = a.id and (held = '{}' or (select l.file_id from tekil.settlement_line l where l.line_id = m.line_id) <> all (held))
-                offset 0)));
+           and not exists (select from tekil.deposit d where d.withdrawal_id = w.withdrawal_id and d.place > 0))
+        or tekil.has_unreported_account_payment(provider, period, held);
+end
+$$;
+
+-- The same for payments from accounts and their refunds, which have no clearing items. Payments have no index by
+-- provider, so it reads those of all providers in the times when this one had any. Beyond `most` it assumes that one is
+-- unreported: operators can carry that item, whereas a timeout would keep the day from closing.
+create or replace function tekil.has_unreported_account_payment(provider bigint, period tstzrange, held_files bigint[],
+    most int default 200000) returns boolean
+    language plpgsql stable
+    set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
+as $$
+declare
+    busy tstzmultirange;
+begin
+    if (select v.kind <> 'generic' from tekil.provider v where v.provider_id = provider) then
+        return false;
+    end if;
+    busy := (select tstzmultirange(period) - tstzmultirange(s.noted) from tekil.provider_activity_span s)
+            + (select coalesce(range_agg(tstzrange(a.first_at, a.last_at + interval '1 microsecond') * period), '{}')
+                 from tekil.provider_activity a
+                where a.quarter >= lower(period) and a.quarter < upper(period) and a.provider_id = provider
+                  and a.has_account_payments is not false);
+    return exists (
+        select from (
+            select o.id, o.counts, row_number() over () as place
+              from unnest(busy) span
+             cross join lateral (
+                   select p.operation_id, p.provider_id = provider and p.source = 'account' and p.status = 'Completed'
+                     from tekil.payment p where p.created_at >= lower(span) and p.created_at < upper(span)
+                   union all
+                   select c.payment_id, c.provider_id = provider and c.status = 'Completed'
+                          and (select p.source from tekil.payment p where p.operation_id = c.payment_id) = 'account'
+                     from tekil.payment_step c
+                    where c.kind = 'capture' and c.created_at >= lower(span) and c.created_at < upper(span)
+                   union all
+                   select r.refund_id, r.provider_id = provider and r.status = 'Completed'
+                          and (select p.source from tekil.payment p where p.operation_id = r.operation_id) = 'account'
+                     from tekil.refund r where r.created_at >= lower(span) and r.created_at < upper(span)
+                   offset 0) o (id, counts)) a
+         where a.place > most or a.counts and not exists (
+                   select from tekil.settlement_match m
+                    where m.leg_id = a.id
+                      and (held_files = '{}' or (select l.file_id from tekil.settlement_line l
+                                                  where l.line_id = m.line_id) <> all (held_files))
+                   offset 0));
 end
 $$;
 

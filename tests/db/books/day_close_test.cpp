@@ -2,6 +2,7 @@
 #include "tests/db/books/shop_books.h"
 #include "tests/support/copied_payments.h"
 #include "tests/support/database_reuse.h"
+#include "tests/support/staged_seed.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -85,6 +86,13 @@ public:
         const Wanted original = pay("of " + day, 1);
         moveTo(day + " 06:00Z");
         copyPayment(database, original.id.text(), count - 1, day + " 06:00Z");
+    }
+    // Stores the providers' activity up to the present, as an engine does.
+    void noteActivity()
+    {
+        sql("update tekil.provider_activity_span set noted = '[2024-02-01Z, 2024-02-02Z)'");
+        for (int step = 0; step < 8; ++step)
+            must(engine.run(sql::days::noteActivity));
     }
     // "day entries" of each total of the paying account.
     std::string totals() const
@@ -319,9 +327,7 @@ private Q_SLOTS:
         books.sql("update tekil.settlement_file set state = 'withdrawn'");
 
         // The stored activity gives the same result as the payments.
-        books.sql("update tekil.provider_activity_span set noted = '[2024-02-01Z, 2024-02-02Z)'");
-        for (int step = 0; step < 3; ++step)
-            must(books.engine.run(sql::days::noteActivity));
+        books.noteActivity();
         QCOMPARE(books.sql("select count(*) from tekil.provider_activity, tekil.provider_activity_span where noted @> "
                            "(now() - interval '1 hour')"),
                  "1"s);
@@ -332,6 +338,60 @@ private Q_SLOTS:
         QCOMPARE(books.checklist("2024-03-01"), "missing_file"s);
         books.sql("update tekil.settlement_fetch set fetched_through = '2024-03-02'");
         QCOMPARE(books.checklist("2024-03-01"), ""s);
+    }
+
+    void anAccountsMovementNeedsAFileOnItsOwnDay_data()
+    {
+        QTest::addColumn<QString>("kind");
+        for (const char* kind : {"payment", "refund", "capture"})
+            QTest::newRow(kind) << kind;
+    }
+
+    void anAccountsMovementNeedsAFileOnItsOwnDay()
+    {
+        QFETCH(QString, kind);
+        ClosingBooks books;
+        books.report(ShopBooks::row(1, "charge", books.paid, 10'000));
+        if (kind == u"payment")
+            books.pay("second day", 500);
+        else if (kind == u"refund")
+            books.refundWhole(Uuid::next(), 500);
+        else {
+            const StagedSeed seed(books.database);
+            const std::string authorized = seed.hold("first day");
+            books.moveTo("2024-03-01 12:00+03");
+            seed.startStep(authorized, "capture");
+            seed.endStep(authorized, "captured");
+            books.sql("begin; set local session_replication_role = replica; update tekil.payment_step set created_at = "
+                      "'2024-03-02 15:00+03' where kind = 'capture'; commit");
+        }
+        books.moveTo("2024-03-02 15:00+03");
+        QCOMPARE(books.checklist("2024-03-02"), "missing_file"s);
+        books.noteActivity();
+        QCOMPARE(books.checklist("2024-03-02"), "missing_file"s);
+    }
+
+    void aSmallProvidersFileIsCheckedWithoutReadingTheWholeDay()
+    {
+        ClosingBooks books;
+        books.report(ShopBooks::row(1, "charge", books.paid, 10'000));
+        books.payMany("2024-03-01", 1'000);
+        const std::string small = books.sql("select provider_id from tekil.provider");
+        books.sql("begin; set local session_replication_role = replica; update tekil.payment set provider_id = "
+                  "provider_id + 1 where amount_minor = 1; commit");
+        const std::string day = small + ", '[2024-03-01 00:00+03, 2024-03-02 00:00+03)'";
+        const auto isMissingWithin = [&](const std::string& most) {
+            return books.sql("select tekil.has_unreported_account_payment(" + day + ", '{}', " + most + ")");
+        };
+        QCOMPARE(isMissingWithin("1001"), "f"s);
+        QCOMPARE(isMissingWithin("1000"), "t"s);
+
+        books.sql("update tekil.provider_activity_span set noted = '[2024-02-01Z, 2024-04-01Z)'; insert into "
+                  "tekil.provider_activity select * from tekil.read_provider_activity('2024-02-01Z', '2024-04-01Z') "
+                  "where provider_id = "
+                  + small);
+        QCOMPARE(isMissingWithin("1"), "f"s);
+        QVERIFY(books.rowsRead("select tekil.has_unreported(" + day + ")") < 200);
     }
 
     void theFirstCloseTakesEarlierHistoryAsOpeningBalancesAndABacklogClosesAtOnce()
