@@ -39,9 +39,13 @@ select not exists (select from tekil.settlement_file f where f.cleared_line is n
 -- Whether the payout has been matched to its deposit and posted.
 select exists (select from tekil.clearing_payout p where p.posted_minor <> 0 and not p.is_due)
 
--- name: is_closed
--- Whether a day is closed.
-select exists (select from tekil.closed_day)
+-- name: has_close_ended
+-- Whether the approved close has been executed, or has ended otherwise.
+select not exists (select from tekil.action_request r where r.kind = 'close_day' and r.ended_at is null)
+
+-- name: close_result
+-- The state of the close, and the cause if it did not succeed.
+select r.state, concat_ws(' ', r.code, r.facts::text) from tekil.action_request r where r.kind = 'close_day'
 
 -- name: expire_keys
 -- Makes the keys of ended operations expire now, as they would within a day.

@@ -341,7 +341,12 @@ Result<void> Day::closeDay()
         return decided.error();
     if (decided->text(0, 1) != "done")
         return Error{ErrorCode::Refused, "cannot approve the close: " + std::string(decided->text(0, 0))};
-    return await(sql::bench::day::isClosed);
+    const auto ended = await(sql::bench::day::hasCloseEnded);
+    const auto close = ended ? m_site.owner().run(sql::bench::day::closeResult) : ended.error();
+    if (close && close->text(0, 0) != "executed")
+        return Error{ErrorCode::Refused,
+                     "the close is " + std::string(close->text(0, 0)) + ": " + std::string(close->text(0, 1))};
+    return doneIf(close);
 }
 
 Result<void> Day::judge()
