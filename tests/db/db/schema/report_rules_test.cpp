@@ -63,9 +63,8 @@ private Q_SLOTS:
                                        read(test::sourceDirectory() + "/tests/db/db/schema/report_tables.sql"));
         if (qEnvironmentVariableIsSet("TEKIL_WRITE_SCHEMA"))
             std::ofstream(path) << wanted;
-        QVERIFY2(
-            read(path) == wanted,
-            "the tables in docs/report-rules.md are stale; regenerate them with: packaging/build release schema");
+        QVERIFY2(read(path) == wanted,
+                 "the tables in docs/report-rules.md are stale; regenerate them with: packaging/build release schema");
     }
 };
 
