@@ -90,8 +90,8 @@ begin
                 where a.quarter >= lower(period) and a.quarter < upper(period) and a.provider_id = provider
                   and a.has_account_payments is not false);
     return exists (
-        select from (
-            select o.id, o.counts, row_number() over () as place
+        with operation as (
+            select o.id, o.needs_line, row_number() over () as place
               from unnest(busy) span
              cross join lateral (
                    select p.operation_id, p.provider_id = provider and p.source = 'account' and p.status = 'Completed'
@@ -105,10 +105,12 @@ begin
                    select r.refund_id, r.provider_id = provider and r.status = 'Completed'
                           and (select p.source from tekil.payment p where p.operation_id = r.operation_id) = 'account'
                      from tekil.refund r where r.created_at >= lower(span) and r.created_at < upper(span)
-                   offset 0) o (id, counts)) a
-         where a.place > most or a.counts and not exists (
+                   offset 0) o (id, needs_line))
+        select from operation o
+         where o.place > most
+            or o.needs_line and not exists (
                    select from tekil.settlement_match m
-                    where m.leg_id = a.id
+                    where m.leg_id = o.id
                       and (held_files = '{}' or (select l.file_id from tekil.settlement_line l
                                                   where l.line_id = m.line_id) <> all (held_files))
                    offset 0));
