@@ -1,5 +1,5 @@
 // The transactions of one file's import. A large file is staged: it commits in short steps that nobody else sees, and
-// the last commit shows all of them at once. See docs/reconciliation.md and sql/routines/reconciliation/files.
+// the last commit shows all of them at once. See docs/settlement-files.md and sql/routines/reconciliation/files.
 #pragma once
 
 #include "core/db/connection.h"
