@@ -375,6 +375,10 @@ void Day::addTotals()
         m_report.figure(name + "Meanwhile", "  payments meanwhile", static_cast<std::int64_t>(load.sent));
         m_report.figure(name + "Failures", "  of those, neither 201 nor 402",
                         static_cast<std::int64_t>(load.sent - load.of(201) - load.of(402)));
+        for (const auto& [status, count] : load.statuses)
+            if (status != 201 && status != 402)
+                m_report.figure(name + "Status" + std::to_string(status), "    status " + std::to_string(status),
+                                static_cast<std::int64_t>(count));
     };
     m_report.figure("cpuRatio", "CPU from the report to the closed day, against the payments",
                     fixed(m_closingCpu * 1000 / std::max(m_paymentsCpu, 1ms), 3), "x");
