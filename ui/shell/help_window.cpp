@@ -20,6 +20,27 @@ namespace tekil::ui {
 
 using namespace Qt::Literals::StringLiterals;
 
+namespace {
+
+// The theme gives links the colour of the text, and Qt does not underline those of Markdown.
+void underlineLinks(QTextDocument& page)
+{
+    QList<QTextCursor> links; // a change of format would invalidate the iterators
+    for (QTextBlock block = page.begin(); block.isValid(); block = block.next())
+        for (auto part = block.begin(); !part.atEnd(); ++part)
+            if (const QTextFragment text = part.fragment(); !text.charFormat().anchorHref().isEmpty()) {
+                QTextCursor& link = links.emplace_back(&page);
+                link.setPosition(text.position());
+                link.setPosition(text.position() + text.length(), QTextCursor::KeepAnchor);
+            }
+    QTextCharFormat underlined;
+    underlined.setFontUnderline(true);
+    for (QTextCursor& link : links)
+        link.mergeCharFormat(underlined);
+}
+
+} // namespace
+
 void HelpWindow::open(const QString& page)
 {
     static QPointer<HelpWindow> window;
@@ -109,6 +130,7 @@ void HelpWindow::load(const QString& page)
     m_text->setAccessibleName(tr("Help"));
     m_text->document()->setDefaultFont(faceFont(Face::Body));
     m_text->setMarkdown(helpMarkdown(m_page));
+    underlineLinks(*m_text->document());
     // A long command wraps, too.
     for (QTextBlock block = m_text->document()->begin(); block.isValid(); block = block.next()) {
         QTextBlockFormat format = block.blockFormat();

@@ -29,13 +29,13 @@ QTextBrowser* shownGuide()
     return nullptr;
 }
 
-QStringList linksOf(const QTextDocument& page)
+QList<QTextCharFormat> linksOf(const QTextDocument& page)
 {
-    QStringList links;
+    QList<QTextCharFormat> links;
     for (QTextBlock block = page.begin(); block.isValid(); block = block.next())
         for (auto part = block.begin(); !part.atEnd(); ++part)
-            if (const QString link = part.fragment().charFormat().anchorHref(); !link.isEmpty())
-                links << link;
+            if (const QTextCharFormat format = part.fragment().charFormat(); !format.anchorHref().isEmpty())
+                links << format;
     return links;
 }
 
@@ -78,7 +78,9 @@ private Q_SLOTS:
             QTRY_COMPARE(text->horizontalScrollBar()->maximum(), 0);
             shootScreens(*text->window(), u"help-"_s + page);
             setLanguage(language);
-            for (const QString& link : linksOf(*text->document())) {
+            for (const QTextCharFormat& format : linksOf(*text->document())) {
+                const QString link = format.anchorHref();
+                QVERIFY2(format.fontUnderline(), qPrintable(page + u" does not underline "_s + link));
                 QVERIFY2(link.endsWith(ending), qPrintable(page + u" leads to "_s + link));
                 next << link.chopped(ending.size());
             }
