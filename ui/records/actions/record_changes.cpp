@@ -145,10 +145,20 @@ private:
         const bool hasOthers = std::ranges::any_of(m_all, [&change](const Change& other) {
             return other.object == change.object && other.id != change.id && isShown(other);
         });
-        if (!hasOthers)
-            return labelOf(change);
-        const bool isOfCase = change.object == u"case" || change.object == u"hold";
-        return labelOf(change) + u" · "_s + (isOfCase ? cases::caseWords(change.name).name : change.name);
+        const QString name = nameOf(change);
+        return hasOthers && !name.isEmpty() ? labelOf(change) + u" · "_s + name : labelOf(change);
+    }
+
+    QString nameOf(const Change& change) const
+    {
+        if (change.object == u"case" || change.object == u"hold")
+            return cases::caseWords(change.name).name;
+        if (change.object != u"reservation")
+            return change.name;
+        const auto operation = std::ranges::find_if(m_all, [&change](const Change& other) {
+            return other.id == change.id && other.field == u"status" && other.object != u"reservation";
+        });
+        return operation == m_all.end() ? QString() : operation->name;
     }
 
     void add(const Change& change, qsizetype count)
