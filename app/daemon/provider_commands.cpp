@@ -59,6 +59,26 @@ Output outputWithRemovedItems(const JsonValue& before, const Applied& changed)
     return {json.take(), text};
 }
 
+// Any merchant may use a provider that nobody has yet. Payouts to the merchant end that, and grant it to the only one.
+Result<std::string> grantWarning(db::Connection& owner, const setup::Change& change, const JsonValue& before)
+{
+    const auto fields = parseJson(change.fields);
+    if (!fields)
+        return fields.error();
+    if (fields->textOf("payoutsTo") != "merchant" || !before.at("shared").boolean)
+        return std::string();
+    const auto merchants = setup::listEntries(owner, "merchant");
+    if (!merchants)
+        return merchants.error();
+    if (merchants->size() != 1)
+        return std::string(); // the change is refused
+    const auto merchant = parseJson(merchants->front());
+    if (!merchant)
+        return merchant.error();
+    return fmt::format("provider {} is now granted to merchant {}, which gets its payouts", change.name,
+                       merchant->textOf("name"));
+}
+
 void addProviderAdd(const AdminNoun& provider)
 {
     const auto add = provider.add("add", "add", "Adds a provider.");
@@ -85,13 +105,18 @@ void addProviderSet(const AdminNoun& provider)
     const auto set = provider.add("set", "set", "Changes the named settings of a provider. Engines need no restart.");
     set->addFields({"address", "calls", "limits", "owners", "fetch", "access"});
     const auto before = std::make_shared<JsonValue>();
-    set->onConnected([before](setup::Change& change, db::Connection& owner, const TargetOptions&) -> Result<void> {
-        auto settings = providerSettings(owner, change.name);
-        if (!settings)
-            return settings.error();
-        *before = *std::move(settings);
-        return {};
-    });
+    set->onConnected(
+        [before, &command = *set](setup::Change& change, db::Connection& owner, const TargetOptions&) -> Result<void> {
+            auto settings = providerSettings(owner, change.name);
+            if (!settings)
+                return settings.error();
+            *before = *std::move(settings);
+            const auto warning = grantWarning(owner, change, *before);
+            if (!warning)
+                return warning.error();
+            command.warnIfApplied(*warning);
+            return {};
+        });
     set->onApplied([before](const Applied& changed) { return outputWithRemovedItems(*before, changed); });
     set->finish();
 }

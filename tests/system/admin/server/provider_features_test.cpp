@@ -1,4 +1,4 @@
-// tekild admin provider set names what it removes from a list.
+// tekild admin provider set names its side effects: what it removes from a list, and a grant that it adds.
 #include "tests/support/raw_http.h"
 #include "tests/support/server_copy.h"
 #include "tests/support/test_main.h"
@@ -27,6 +27,28 @@ private Q_SLOTS:
         QVERIFY(provider({"list"}).contains(" authorize,withdraw "));
         QVERIFY(provider({"set", "--name", "p", "--features", "none", "--json"})
                     .contains(R"("removedFeatures":"authorize,withdraw")"));
+    }
+
+    void anImpliedGrantIsNamed()
+    {
+        const ServerCopy server("", "postgres", ServerCopy::Method::Empty);
+        QCOMPARE(tekild(server.dsn("postgres"), {"server", "init"}).exitCode, 0);
+        const auto admin = [&server](std::vector<std::string> words) {
+            words.insert(words.begin(), "admin");
+            return QByteArray::fromStdString(tekild(server.dsn("tekil_owner") + " dbname=tekil", words).errors);
+        };
+        for (const char* name : {"own", "other"})
+            admin({"provider", "add", "--name", name, "--url", "http://127.0.0.1:" + std::to_string(freePort()),
+                   "--capability", "idempotent,inquiry"});
+        admin({"merchant", "add", "--name", "shop", "--provider", "own"});
+        const auto payOut = [&admin](const char* provider, const char* to) {
+            return admin({"provider", "set", "--name", provider, "--payouts-to", to});
+        };
+        QCOMPARE(payOut("own", "merchant"), "");
+        QCOMPARE(payOut("other", "operator"), "");
+        QCOMPARE(payOut("other", "merchant"),
+                 "tekild: warning: provider other is now granted to merchant shop, which gets its payouts\n");
+        QCOMPARE(payOut("other", "merchant"), "");
     }
 };
 
