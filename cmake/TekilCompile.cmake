@@ -79,6 +79,7 @@ function(tekil_precompile name)
 endfunction()
 
 # tekil_optimize_less(<target…>): for code that spends its time in Qt or waiting. -Og compiles it in 60% of the time.
+# Name its precompiled header too, because GCC 14 refuses one of another level.
 function(tekil_optimize_less)
   if(TEKIL_QUICK_BUILD)
     set_property(TARGET ${ARGN} APPEND PROPERTY COMPILE_OPTIONS -Og "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
@@ -134,6 +135,7 @@ function(tekil_room target folder)
       set(TEKIL_SOURCE_GROUP _optimized)
       tekil_sources(${target} ${optimized})
       set_property(SOURCE ${optimized} ${TEKIL_UNITS} APPEND PROPERTY COMPILE_OPTIONS -O2)
+      set_property(SOURCE ${optimized} ${TEKIL_UNITS} PROPERTY SKIP_PRECOMPILE_HEADERS ON)
     endblock()
   endif()
   tekil_sources(${target} ${sources})

@@ -2,6 +2,7 @@
 tekil_precompile(pch_core HEADERS cmake/logging_pch.h LIBRARIES spdlog::spdlog)
 # Qt adds -fPIC, and a precompiled header serves only sources with its own flags.
 tekil_precompile(pch_core_pic HEADERS cmake/logging_pch.h LIBRARIES spdlog::spdlog Qt6::Core)
+tekil_precompile(pch_admin HEADERS cmake/logging_pch.h LIBRARIES spdlog::spdlog)
 set(TEKIL_PRECOMPILED pch_core)
 
 tekil_room(tekil_base core/base OpenSSL::Crypto Boost::json)
@@ -25,8 +26,11 @@ block()
 endblock()
 target_link_libraries(tekil_reconciliation PRIVATE Qt6::Core PkgConfig::TOML)
 tekil_embed_profiles(tekil_reconciliation)
-tekil_room(tekil_admin core/admin tekil_payments tekil_reconciliation OPTIMIZED core/admin/audit)
-tekil_optimize_less(tekil_admin)
+block()
+  set(TEKIL_PRECOMPILED pch_admin)
+  tekil_room(tekil_admin core/admin tekil_payments tekil_reconciliation OPTIMIZED core/admin/audit)
+endblock()
+tekil_optimize_less(pch_admin tekil_admin)
 tekil_room(tekil_engine core/engine tekil_admin)
 
 # What the engine's programs link. The linker keeps the first copy of each template function, and a program's own

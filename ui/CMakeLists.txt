@@ -15,7 +15,7 @@ tekil_room(tekil_ui_records ui/records tekil_shell)
 # One folder for each group of pages. None includes another; tests/lint/layers.py checks that.
 tekil_room(tekil_ui ui/pages tekil_ui_records)
 target_link_libraries(tekil_ui PRIVATE Qt6::Network)
-tekil_optimize_less(tekil_ui_toolkit tekil_shell tekil_ui_records tekil_ui)
+tekil_optimize_less(pch_ui tekil_ui_toolkit tekil_shell tekil_ui_records tekil_ui)
 
 # Guide and translations, inside the programs. A translation file is made new by the target `translations`.
 find_package(Qt6 REQUIRED COMPONENTS LinguistTools)
