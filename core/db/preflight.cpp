@@ -25,10 +25,12 @@ Result<Rows> readFacts(Connection& connection)
 
 // In session mode, each client keeps one server process of its own. Otherwise a pooler hands out either the process
 // that was used last, which the second client then shares, or the next in turn, which changes the first client's.
+// The first client also asks twice in a row, because two clients that only alternate would keep two processes apart.
 Result<bool> sharesSessions(Connection& first, std::int64_t firstPid)
 {
     auto second = first.openAnother();
-    for (Connection* client : {&first, second ? &*second : &first, &first, second ? &*second : &first, &first}) {
+    Connection* const other = second ? &*second : &first;
+    for (Connection* client : {&first, other, &first, &first, other, &first}) {
         const auto facts = readFacts(*client);
         if (!facts)
             return facts.error();

@@ -1,4 +1,5 @@
 // /readyz and the merchant's responses while the database changes under a running engine.
+#include "core/db/connection.h"
 #include "tests/support/server_copy.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
@@ -195,6 +196,30 @@ private Q_SLOTS:
         QFETCH(QByteArray, settings);
         const Pooler pooler(m_site->database().name(), settings.toStdString());
         QVERIFY(tekild(pooler.dsn(), {"run"}).failsWith("pool_mode = session"));
+        QVERIFY(tekild(pooler.dsn("tekil_owner"), {"migrate"}).failsWith("pool_mode = session"));
+    }
+
+    // In round robin, two clients that take turns on two server processes each keep getting the same one.
+    void aFullRoundRobinPoolOfAnySizeIsRefused_data()
+    {
+        QTest::addColumn<int>("size");
+        for (int size = 1; size <= 4; ++size)
+            QTest::addRow("%d", size) << size;
+    }
+    void aFullRoundRobinPoolOfAnySizeIsRefused()
+    {
+        QFETCH(int, size);
+        const Pooler pooler(m_site->database().name(),
+                            "pool_mode = transaction\nserver_round_robin = 1\ndefault_pool_size = "
+                                + std::to_string(size));
+        std::vector<tekil::db::Connection> clients;
+        for (int i = 0; i < size; ++i) {
+            auto client = tekil::db::Connection::open(pooler.dsn("tekil_owner"));
+            QVERIFY(client && client->exec("begin"));
+            clients.push_back(*std::move(client));
+        }
+        for (tekil::db::Connection& client : clients)
+            QVERIFY(client.exec("commit"));
         QVERIFY(tekild(pooler.dsn("tekil_owner"), {"migrate"}).failsWith("pool_mode = session"));
     }
 
